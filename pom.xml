@@ -18,6 +18,7 @@
   <modules>
     <module>core/engine</module>
     <module>core/library</module>
+    <module>core/masking</module>
     <module>core/api</module>
     <module>core/cel</module>
     <module>core/proxy</module>
@@ -126,6 +127,11 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-cel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-masking</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

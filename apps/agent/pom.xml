@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-masking</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-masking</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.nodewright</groupId>
       <artifactId>nodewright-library</artifactId>
     </dependency>
     <dependency>

@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
@@ -57,6 +59,22 @@ class FailureMessageTest {
             .steps("apply", aStep("a.sh").with("env", "{\"NODEWRIGHT_QUOTE_OUTPUT\": \"false\"}")));
     assertTrue(failAfter("echo private").stdout().contains("private"));
     assertEquals(ENDING, message());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(
+      files = "../../core/masking/src/test/resources/cases.psv",
+      delimiter = '|',
+      quoteCharacter = '`')
+  void theValuesOfSecretsAndConfigMapsAreMasked(
+      String title, String value, String printed, String left) throws IOException {
+    host.set("VALUE", value.replace("\\n", "\n")).set("PRINTED", printed);
+    for (String source : List.of("NODEWRIGHT_SECRET_ENV", "NODEWRIGHT_CONFIG_MAP_ENV")) {
+      host.set("NODEWRIGHT_SECRET_ENV", "").set(source, "VALUE");
+      RunResult run = failAfter("echo \"$PRINTED\" >&2");
+      assertEquals(left.replace("*", "*****") + " (" + ENDING + ")", message(), title);
+      assertFalse((run.stderr() + host.snapshot()).contains(printed), title);
+    }
   }
 
   @Test

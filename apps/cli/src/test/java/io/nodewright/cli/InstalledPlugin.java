@@ -29,9 +29,9 @@ final class InstalledPlugin {
 
   private static final Pattern SHIPPED =
       Pattern.compile(
-          ".*/((cli|api|cel|engine|library|agent|oci|proxy|packages)/target/classes|dev/cel/.*\\.jar|(guava|failureaccess|protobuf|antlr|threeten|"
+          ".*/((cli|api|cel|engine|library|masking|agent|oci|proxy|packages)/target/classes|dev/cel/.*\\.jar|(guava|failureaccess|protobuf|antlr|threeten|"
               + "kubernetes|jackson|snakeyaml|bc|picocli|re2j|slf4j-api|"
-              + "jmustache|okhttp|okio|kotlin|commons-|generator-annotations|nodewright-(api|cel|engine|library|agent|oci|proxy|packages))[^/]*\\.jar)/?");
+              + "jmustache|okhttp|okio|kotlin|commons-|generator-annotations|nodewright-(api|cel|engine|library|masking|agent|oci|proxy|packages))[^/]*\\.jar)/?");
 
   private static final long TIMEOUT_SECONDS = 120;
 

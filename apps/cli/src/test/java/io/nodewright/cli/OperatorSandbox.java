@@ -41,11 +41,16 @@ final class OperatorSandbox implements AutoCloseable {
   private final OperatorProcess operator;
 
   OperatorSandbox(UnaryOperator<SandboxOptions> options) {
+    this(options, Map.of());
+  }
+
+  /// @param settings the operator's environment variables
+  OperatorSandbox(UnaryOperator<SandboxOptions> options, Map<String, String> settings) {
     try {
       folder = Files.createTempDirectory("cli-live");
       sandbox = TestSandboxes.startForOperator(options.apply(SandboxOptions.in(folder)));
       sandbox.images().addAgent(AGENT);
-      operator = OperatorProcess.start(sandbox, AGENT, Map.of());
+      operator = OperatorProcess.start(sandbox, AGENT, settings);
       sandbox.apply(DEPLOYMENT);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

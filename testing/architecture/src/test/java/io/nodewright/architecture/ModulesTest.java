@@ -8,11 +8,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -21,6 +16,11 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -112,7 +112,11 @@ class ModulesTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "io.nodewright.agent..", "java..", "org.jspecify..", "tools.jackson.core..");
+              "io.nodewright.agent..",
+              "io.nodewright.masking..",
+              "java..",
+              "org.jspecify..",
+              "tools.jackson.core..");
 
   @ArchTest
   static final ArchRule API =
@@ -125,6 +129,7 @@ class ModulesTest {
                       "java..",
                       "io.nodewright.api..",
                       "io.nodewright.library..",
+                      "io.nodewright.masking..",
                       "io.nodewright.engine..",
                       "io.fabric8.kubernetes.api..",
                       "io.fabric8.kubernetes.model.annotation..",

@@ -105,7 +105,7 @@ record AgentStartup(Path host) {
   /// The two jars that the agent consists of, from this JVM's class path.
   private static String jars() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .filter(jar -> jar.matches(".*/(nodewright-agent|jackson-core)-[^/]*\\.jar"))
+        .filter(jar -> jar.matches(".*/(nodewright-(agent|masking)|jackson-core)-[^/]*\\.jar"))
         .collect(Collectors.joining(File.pathSeparator));
   }
 

@@ -3,6 +3,7 @@ package io.nodewright.agent.step;
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.process.OutputSink;
 import io.nodewright.agent.record.StepLog;
+import io.nodewright.masking.Fragments;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -26,10 +27,10 @@ public final class AgentOutput implements OutputSink {
   public AgentOutput(StepContext context, StepLog log) {
     this.context = context;
     this.log = log;
+    Fragments secrets = SecretMask.secretsIn(context.ownEnvironment());
     this.stdoutMask =
-        new SecretMask(
-            context.ownEnvironment(), (masked, count) -> forward(context.stdout(), masked, count));
-    this.stderrMask = new SecretMask(context.ownEnvironment(), this::forwardError);
+        new SecretMask(secrets, (masked, count) -> forward(context.stdout(), masked, count));
+    this.stderrMask = new SecretMask(secrets, this::forwardError);
   }
 
   @Override

@@ -1,30 +1,39 @@
 package io.nodewright.agent.step;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
-import java.util.Map;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-/// Masks the values that came from Secrets in one stream of output, however it is split into reads.
-/// Its strings hold one byte in each character, so that other output passes unchanged.
+import io.nodewright.masking.Fragments;
+import io.nodewright.masking.Masker;
+import io.nodewright.masking.SensitiveForms;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Masks the values that came from Secrets and ConfigMaps in one stream of output, however it is
+/// split into reads. Its strings hold one byte in each character, so that other output passes
+/// unchanged.
 final class SecretMask {
   /// Set by the operator: the comma-separated names of the variables that have a `secretKeyRef`.
-  private static final String NAMES = "NODEWRIGHT_SECRET_ENV";
+  private static final String FROM_SECRETS = "NODEWRIGHT_SECRET_ENV";
 
-  /// Shorter secrets, such as a line with only `{`, are not masked: they would match other output.
-  private static final int MIN_LENGTH = 4;
+  /// Likewise for `configMapKeyRef`. Only the agent has these values, so only it can mask them.
+  private static final String FROM_CONFIG_MAPS = "NODEWRIGHT_CONFIG_MAP_ENV";
 
-  private static final byte[] MASK = "*****".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] MASK = Masker.MASK.getBytes(ISO_8859_1);
 
-  private final List<String> secrets = new ArrayList<>();
+  private final Fragments secrets;
   private final Sink sink;
 
   // The buffers are reused: garbage from a talkative step would grow the heap to its limit.
   private final StringBuilder pending = new StringBuilder();
   private final BitSet hidden = new BitSet();
   private final byte[] buffer = new byte[16 * 1024];
+
+  /// How many characters of `pending` were already forwarded, and remain only as context.
+  private int forwarded;
+
   private boolean inSecret;
 
   @FunctionalInterface
@@ -32,36 +41,43 @@ final class SecretMask {
     void write(byte[] bytes, int count) throws IOException;
   }
 
-  SecretMask(Map<String, String> environment, Sink sink) {
+  SecretMask(Fragments secrets, Sink sink) {
+    this.secrets = secrets;
     this.sink = sink;
-    for (String name : environment.getOrDefault(NAMES, "").split(",", -1)) {
-      // Mask each line of a secret separately, because a step may indent it or print only part.
-      for (String line : environment.getOrDefault(name, "").split("\n", -1)) {
-        byte[] bytes = line.strip().getBytes(StandardCharsets.UTF_8);
-        if (bytes.length >= MIN_LENGTH) {
-          secrets.add(new String(bytes, StandardCharsets.ISO_8859_1));
-        }
-      }
-    }
   }
 
-  /// Forwards masked output, but buffers trailing bytes that may be the start of a secret.
+  /// What to mask, given the agent's environment.
+  static Fragments secretsIn(Map<String, String> environment) {
+    return new Fragments(
+        Stream.concat(
+                names(environment, FROM_SECRETS)
+                    .flatMap(name -> SensitiveForms.ofSecret(environment.getOrDefault(name, ""))),
+                names(environment, FROM_CONFIG_MAPS)
+                    .flatMap(
+                        name -> SensitiveForms.ofSetting(name, environment.getOrDefault(name, ""))))
+            .map(form -> new String(form.getBytes(UTF_8), ISO_8859_1)));
+  }
+
+  private static Stream<String> names(Map<String, String> environment, String list) {
+    return Stream.of(environment.getOrDefault(list, "").split(",", -1))
+        .filter(environment::containsKey);
+  }
+
+  /// Forwards masked output, but buffers the last bytes of an unfinished line, which may begin a
+  /// secret.
   void write(byte[] bytes, int count) throws IOException {
     if (secrets.isEmpty()) {
       sink.write(bytes, count);
       return;
     }
+    int endOfLine = forwarded;
     for (int i = 0; i < count; i++) {
       pending.append((char) Byte.toUnsignedInt(bytes[i]));
-    }
-    int safe = pending.length();
-    for (String secret : secrets) {
-      for (int at = pending.indexOf(secret); at >= 0; at = pending.indexOf(secret, at + 1)) {
-        hidden.set(at, at + secret.length());
+      if (bytes[i] == '\n' || bytes[i] == '\r') {
+        endOfLine = pending.length();
       }
-      safe = Math.min(safe, startOfIncomplete(secret));
     }
-    release(safe);
+    release(Math.max(endOfLine, pending.length() - Fragments.LENGTH));
   }
 
   /// Forwards the buffered bytes. Call at the end of the stream.
@@ -69,25 +85,10 @@ final class SecretMask {
     release(pending.length());
   }
 
-  private int startOfIncomplete(String secret) {
-    int at = Math.max(0, pending.length() - secret.length() + 1);
-    while (!restBegins(secret, at)) {
-      at++;
-    }
-    return at;
-  }
-
-  private boolean restBegins(String secret, int from) {
-    int at = from;
-    while (at < pending.length() && pending.charAt(at) == secret.charAt(at - from)) {
-      at++;
-    }
-    return at == pending.length();
-  }
-
   private void release(int end) throws IOException {
+    secrets.find(pending, forwarded, end, hidden);
     int filled = 0;
-    for (int i = 0; i < end; i++) {
+    for (int i = forwarded; i < end; i++) {
       if (!hidden.get(i)) {
         buffer[filled++] = (byte) pending.charAt(i);
       } else if (!inSecret) {
@@ -100,9 +101,10 @@ final class SecretMask {
         filled = 0;
       }
     }
-    BitSet rest = hidden.get(end, pending.length());
+    forwarded = Math.min(end, Fragments.LOOK_BEHIND);
+    BitSet rest = hidden.get(end - forwarded, pending.length());
     hidden.clear();
     hidden.or(rest);
-    pending.delete(0, end);
+    pending.delete(0, end - forwarded);
   }
 }

@@ -1,12 +1,13 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.api.resource.Redaction;
+import io.nodewright.api.internal.PackageMasking;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.WatchCache;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.OperatorEvents;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.masking.Masker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,17 +35,23 @@ record NodeActivity(List<StepLogs.Log> logs, List<Event> events, List<String> ev
         logs.addAll(new StepLogs(api, namespace, rollout, member.node()).read(fleet.snapshot()));
       }
     }
-    Redaction redaction = Redaction.union(fleet.rollouts().stream().map(Rollout::redaction));
+    Masker masker =
+        PackageMasking.masker(
+            fleet.rollouts().stream()
+                .flatMap(
+                    each ->
+                        PackageMasking.forms(
+                            each.view(), fleet.snapshot().revisionsOf(each.view()))));
     List<Event> events =
         OperatorEvents.read(read, node).reversed().stream()
             .filter(each -> each.object().equals("node/" + node))
             .limit(MAX_EVENTS)
-            .map(each -> event(each, redaction))
+            .map(each -> event(each, masker))
             .toList();
     return new NodeActivity(logs, events, read.failures().stream().map(ApiFailure::line).toList());
   }
 
-  private static Event event(OperatorEvents.RecordedEvent event, Redaction redaction) {
+  private static Event event(OperatorEvents.RecordedEvent event, Masker masker) {
     boolean warning = event.type().equals("Warning");
     String age =
         event.time().isEmpty()
@@ -58,7 +65,7 @@ record NodeActivity(List<StepLogs.Log> logs, List<Event> events, List<String> ev
         event.reason(),
         event.count() > 1 ? event.count() : 0,
         warning || event.reason().equals(EventType.INTERRUPT_REQUIRED.reason())
-            ? redaction.apply(event.message())
+            ? masker.mask(event.message())
             : event.message());
   }
 }

@@ -62,7 +62,7 @@ record RevisionTable(String nodeWright, List<Row> rows, List<RolloutCommands.Sug
               row.nodes(),
               row.failedNodes(),
               changes,
-              rollout.redaction().apply(row.cause())));
+              rollout.masker().mask(row.cause())));
     }
     return new RevisionTable(rollout.name(), rows, rollout.commands().all());
   }

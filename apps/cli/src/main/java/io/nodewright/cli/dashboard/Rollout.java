@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.api.resource.Redaction;
+import io.nodewright.api.internal.PackageMasking;
 import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.inspection.DriftFinding;
@@ -16,6 +16,7 @@ import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Severity;
+import io.nodewright.masking.Masker;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ record Rollout(
     List<DriftFinding> checks,
     RolloutCommands commands,
     String timeLeft,
-    Redaction redaction) {
+    Masker masker) {
 
   /// Sorts wait reasons by severity, worst first, but puts routine waits last, after running work.
   static final Comparator<Verdict> MOST_RELEVANT_FIRST =
@@ -119,7 +120,7 @@ record Rollout(
         checks,
         commands,
         timeLeft,
-        Redaction.of(view, snapshot.revisionsOf(view)));
+        PackageMasking.masker(view, snapshot.revisionsOf(view)));
   }
 
   private static Map<String, String> compartments(

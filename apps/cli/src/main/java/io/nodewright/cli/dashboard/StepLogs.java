@@ -95,6 +95,6 @@ record StepLogs(ApiClient api, String namespace, Rollout rollout, NodeView node)
     String text = ANSI_ESCAPE.matcher(new String(tail, StandardCharsets.UTF_8)).replaceAll("");
     return step.log(
         "Pod %s, container %s".formatted(pod.name(), container),
-        text.isEmpty() ? "(no output)" : rollout.redaction().apply(text));
+        text.isEmpty() ? "(no output)" : rollout.masker().mask(text));
   }
 }

@@ -46,7 +46,7 @@ record WaitReasonDisplay(
         severity,
         severity,
         verdict.packageName(),
-        quotesError ? rollout.redaction().apply(verdict.message()) : verdict.message(),
+        quotesError ? rollout.masker().mask(verdict.message()) : verdict.message(),
         verdict.since() instanceof Since.At(var time)
             ? "for " + ExplainRenderer.formatAge(Duration.between(time, now))
             : "",
@@ -61,7 +61,7 @@ record WaitReasonDisplay(
         rank(finding.state()).name().toLowerCase(Locale.ROOT),
         finding.state().drifted() ? "drifted" : "unknown",
         finding.packageName(),
-        rollout.redaction().apply(finding.message()),
+        rollout.masker().mask(finding.message()),
         age.isEmpty() ? "" : "checked " + age + " ago",
         finding.remedy(),
         DriftText.details(finding));

@@ -4,12 +4,18 @@ import io.nodewright.api.job.JobLayout;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.console.JsonYamlPrinter;
+import io.nodewright.masking.Masker;
+import io.nodewright.masking.SensitiveForms;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// Collects the packages' `env` and `configMap` values, which must be masked because a step may
@@ -17,7 +23,8 @@ import tools.jackson.databind.JsonNode;
 final class PackageValues {
   private final ApiClient api;
   private final String namespace;
-  private final SensitiveText text = new SensitiveText();
+  private final Set<String> values = new HashSet<>();
+  private @Nullable Masker masker;
   private final Map<String, JsonNode> referenced = new HashMap<>();
   private final SortedSet<String> errors = new TreeSet<>();
 
@@ -26,8 +33,14 @@ final class PackageValues {
     this.namespace = namespace;
   }
 
-  SensitiveText text() {
-    return text;
+  /// Masks every value as if it were a Secret's, because a bundle is shared with other people.
+  String mask(String text) {
+    if (masker == null) {
+      masker =
+          new Masker(
+              values.stream().flatMap(SensitiveForms::ofSecret), Stream.empty(), Masker.MASK);
+    }
+    return masker.maskWithUrls(text);
   }
 
   /// Whether every source of values could be read.
@@ -40,12 +53,13 @@ final class PackageValues {
   }
 
   void addFrom(ResourceCollection source) {
+    masker = null;
     try {
       source.read(
           api,
           object -> {
             add(object);
-            object.path("data").forEach(file -> text.add(file.stringValue("")));
+            object.path("data").forEach(file -> values.add(file.stringValue("")));
             // The last applied manifest can have values that the spec no longer has.
             object
                 .path("metadata")
@@ -63,18 +77,19 @@ final class PackageValues {
     }
     for (JsonNode packages : object.findValues("packages")) {
       packages.forEach(each -> each.path("env").forEach(this::addVariable));
-      packages.forEach(each -> each.path("configMap").forEach(file -> text.add(file.asString(""))));
+      packages.forEach(
+          each -> each.path("configMap").forEach(file -> values.add(file.asString(""))));
     }
   }
 
   private void addVariable(JsonNode variable) {
     String name = variable.path("name").stringValue("");
     if (!JobLayout.OPERATOR_VARIABLES.contains(name) && !name.equals(JobLayout.COPY_DIR)) {
-      text.add(variable.path("value").asString(""));
+      values.add(variable.path("value").asString(""));
     }
     JsonNode from = variable.path("valueFrom");
-    text.add(resolve("configmaps", from.path("configMapKeyRef")));
-    text.add(
+    values.add(resolve("configmaps", from.path("configMapKeyRef")));
+    values.add(
         new String(
             Base64.getDecoder().decode(resolve("secrets", from.path("secretKeyRef"))),
             StandardCharsets.UTF_8));

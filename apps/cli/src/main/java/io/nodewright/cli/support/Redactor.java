@@ -2,6 +2,7 @@ package io.nodewright.cli.support;
 
 import io.nodewright.api.Keys;
 import io.nodewright.cli.console.JsonYamlPrinter;
+import io.nodewright.masking.Masker;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -45,7 +46,7 @@ final class Redactor {
   private static final Set<String> QUOTING =
       Set.of("message", "cause", "failure", Keys.FAILURE_CAUSE);
 
-  private static final JsonNode MASKED = StringNode.valueOf(SensitiveText.MASK);
+  private static final JsonNode MASKED = StringNode.valueOf(Masker.MASK);
 
   private final PackageValues values;
 
@@ -54,7 +55,7 @@ final class Redactor {
   }
 
   String text(String text) {
-    return values.text().mask(text);
+    return values.mask(text);
   }
 
   /// Returns a redacted copy of the object.

@@ -6,6 +6,7 @@ import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.explain.Explanation;
+import io.nodewright.masking.Masker;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -167,7 +168,7 @@ public final class SupportBundle {
   }
 
   private static String withoutQuotation(String message) {
-    return message.replaceFirst("(?s): .*", ": " + SensitiveText.MASK);
+    return message.replaceFirst("(?s): .*", ": " + Masker.MASK);
   }
 
   private void attempt(String part, Runnable add) {

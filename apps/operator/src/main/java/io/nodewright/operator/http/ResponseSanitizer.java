@@ -1,9 +1,8 @@
 package io.nodewright.operator.http;
 
 import io.nodewright.api.internal.Utf8;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
+import io.nodewright.masking.Masker;
+import io.nodewright.masking.SensitiveForms;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -27,7 +26,7 @@ public final class ResponseSanitizer {
   private static final Pattern MARKUP =
       Pattern.compile("(?is)<(script|style)\\b.*?(</\\1>|$)|<[^>]*(>|$)");
 
-  private final List<String> secrets;
+  private final Masker masker;
 
   /// @param headers the request's headers; a value is redacted if its name suggests a secret
   public ResponseSanitizer(List<String> credentials, Map<String, String> headers) {
@@ -35,24 +34,14 @@ public final class ResponseSanitizer {
         headers.entrySet().stream()
             .filter(header -> SECRET_HEADER.matcher(header.getKey()).find())
             .map(Map.Entry::getValue);
-    secrets =
-        Stream.concat(credentials.stream(), headerValues)
-            .filter(secret -> !secret.isEmpty())
-            .flatMap(ResponseSanitizer::spellings)
-            .distinct()
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .toList();
+    List<String> secrets = Stream.concat(credentials.stream(), headerValues).toList();
+    masker =
+        new Masker(secrets.stream().flatMap(SensitiveForms::ofSecret), secrets.stream(), HIDDEN);
   }
 
   /// The start of the text, sanitized; empty if nothing printable remains.
   public String quote(String text) {
-    String safe = text.strip();
-    for (String secret : secrets) {
-      safe = safe.replace(secret, HIDDEN);
-      // Truncate on each iteration, because redacting a short secret lengthens the text.
-      safe = safe.substring(0, Math.min(safe.length(), 16 * MAX_SCANNED));
-    }
-    safe = Utf8.shorten(safe, MAX_SCANNED);
+    String safe = Utf8.shorten(masker.mask(Utf8.cut(text.strip(), 16 * MAX_SCANNED)), MAX_SCANNED);
     safe = AUTHORIZATION.matcher(safe).replaceAll("$1 " + HIDDEN);
     if (safe.startsWith("<")) {
       safe = MARKUP.matcher(safe).replaceAll(" ");
@@ -63,13 +52,5 @@ public final class ResponseSanitizer {
   /// The URL without its user info and parameters, which can hold a sign-in page's tokens.
   public String quoteUrl(String url) {
     return quote(url.replaceFirst("[?#;].*", "").replaceFirst("//[^/]*@", "//"));
-  }
-
-  private static Stream<String> spellings(String secret) {
-    return Stream.of(
-        secret,
-        URLEncoder.encode(secret, StandardCharsets.UTF_8),
-        secret.replace("\\", "\\\\").replace("\"", "\\\""),
-        secret.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
   }
 }

@@ -1,11 +1,12 @@
 package io.nodewright.operator.notifications;
 
-import io.nodewright.api.resource.Redaction;
+import io.nodewright.api.internal.PackageMasking;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.engine.names.Fingerprint;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.masking.Masker;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.BiPredicate;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
 /// @param suspended whether it is paused or disabled
 /// @param hasRun given a revision ID and a time, whether any node started that revision at or after
 ///   that time; scans all nodes
-/// @param redaction computed on demand, because it reads the config of every revision
+/// @param masker computed on demand, because it reads the config of every revision
 record ObservedRollout(
     String name,
     String uid,
@@ -24,7 +25,7 @@ record ObservedRollout(
     PublishedStatus status,
     Revisions revisions,
     BiPredicate<String, Instant> hasRun,
-    Supplier<Redaction> redaction) {
+    Supplier<Masker> masker) {
 
   static ObservedRollout of(NodeWrightView view, Caches caches) {
     Revisions revisions =
@@ -39,7 +40,7 @@ record ObservedRollout(
             caches.nodes().views().values().stream()
                 .map(node -> node.record(view.name()).rollout().value().history())
                 .anyMatch(history -> history.find(revisionId, since).isPresent()),
-        () -> Redaction.of(view, revisions));
+        () -> PackageMasking.masker(view, revisions));
   }
 
   /// Creates a notification whose ID depends only on the NodeWright and `key`.
@@ -56,7 +57,7 @@ record ObservedRollout(
           new Notification.Content(
               content.type(),
               content.reason(),
-              redaction.get().apply(content.cause()),
+              masker.get().mask(content.cause()),
               content.remedy());
     };
   }

@@ -1,6 +1,6 @@
 package io.nodewright.operator.notifications;
 
-import io.nodewright.api.resource.Redaction;
+import io.nodewright.api.internal.PackageMasking;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionState.Result;
 import io.nodewright.engine.revision.RevisionView;
@@ -74,6 +74,6 @@ final class RolloutFixture {
             status,
             new Revisions(List.copyOf(revisions.values())),
             (_, since) -> !lastRun.isBefore(since),
-            () -> new Redaction(sensitive)));
+            () -> PackageMasking.masker(sensitive.stream())));
   }
 }

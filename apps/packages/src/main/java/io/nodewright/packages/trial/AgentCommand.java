@@ -16,7 +16,8 @@ final class AgentCommand {
   static final String MAIN = "io.nodewright.agent.AgentMain";
 
   /// One class from each jar that the agent needs, used to locate that jar.
-  private static final List<String> NEEDED = List.of(MAIN, "tools.jackson.core.JsonParser");
+  private static final List<String> NEEDED =
+      List.of(MAIN, "io.nodewright.masking.Masker", "tools.jackson.core.JsonParser");
 
   private static final String LAUNCHER = "agent-launcher.sh";
 

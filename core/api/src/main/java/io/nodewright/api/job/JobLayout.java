@@ -39,12 +39,15 @@ public final class JobLayout {
   /// The space-separated units that an interrupt skips if they do not exist.
   static final String OPTIONAL_UNITS = "NODEWRIGHT_OPTIONAL_UNITS";
 
-  /// The comma-separated names of the variables whose values the agent masks.
+  /// The comma-separated names of the variables with a `secretKeyRef`, which the agent masks.
   static final String SECRET_ENV = "NODEWRIGHT_SECRET_ENV";
+
+  /// Likewise for `configMapKeyRef`.
+  static final String CONFIG_MAP_ENV = "NODEWRIGHT_CONFIG_MAP_ENV";
 
   /// The variables that follow [#OPERATOR_VARIABLES] in the Jobs that need them.
   static final List<String> OPTIONAL_VARIABLES =
-      List.of(ALWAYS_RUN, ROLLBACK, OPTIONAL_UNITS, SECRET_ENV);
+      List.of(ALWAYS_RUN, ROLLBACK, OPTIONAL_UNITS, SECRET_ENV, CONFIG_MAP_ENV);
 
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 

@@ -3,6 +3,7 @@ package io.nodewright.api.job;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -24,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The containers of a stage's Pod. Three init containers copy the package to the host, run the
@@ -160,13 +163,12 @@ final class StageContainers {
   private List<EnvVar> environment(StageJob stage) {
     List<EnvVar> all = new ArrayList<>();
     stage.spec().env().forEach(each -> all.add(JSON.readValue(each.definition(), EnvVar.class)));
-    String secrets =
-        all.stream()
-            .filter(
-                each ->
-                    each.getValueFrom() != null && each.getValueFrom().getSecretKeyRef() != null)
-            .map(EnvVar::getName)
-            .collect(Collectors.joining(","));
+    List<EnvVar> toMask =
+        Stream.of(
+                namesWith(JobLayout.SECRET_ENV, all, from -> from.getSecretKeyRef() != null),
+                namesWith(JobLayout.CONFIG_MAP_ENV, all, from -> from.getConfigMapKeyRef() != null))
+            .filter(list -> !list.getValue().isEmpty())
+            .toList();
     all.addAll(variables(stage).all());
     if (stage.ignoreMarkers()) {
       all.add(AgentVariables.variable(JobLayout.ALWAYS_RUN, Keys.TRUE));
@@ -174,10 +176,18 @@ final class StageContainers {
     if (stage.rollback()) {
       all.add(AgentVariables.variable(JobLayout.ROLLBACK, Keys.TRUE));
     }
-    if (!secrets.isEmpty()) {
-      all.add(AgentVariables.variable(JobLayout.SECRET_ENV, secrets));
-    }
+    all.addAll(toMask);
     return all;
+  }
+
+  /// The variable `list`, whose value names the variables that have such a source.
+  private static EnvVar namesWith(String list, List<EnvVar> all, Predicate<EnvVarSource> source) {
+    return AgentVariables.variable(
+        list,
+        all.stream()
+            .filter(each -> each.getValueFrom() != null && source.test(each.getValueFrom()))
+            .map(EnvVar::getName)
+            .collect(Collectors.joining(",")));
   }
 
   private AgentVariables variables(StageJob stage) {

@@ -18,7 +18,8 @@ final class AgentProgram {
   static final String MAIN = "io.nodewright.agent.AgentMain";
 
   /// One class from each jar that the agent needs.
-  private static final List<String> NEEDED = List.of(MAIN, "tools.jackson.core.JsonParser");
+  private static final List<String> NEEDED =
+      List.of(MAIN, "io.nodewright.masking.Masker", "tools.jackson.core.JsonParser");
 
   private static final String FOLDER = "opt/nodewright-agent";
 

@@ -2,6 +2,7 @@ package io.nodewright.api.resource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.api.internal.PackageMasking;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
@@ -12,21 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-class RedactionTest {
-  @ParameterizedTest
-  @CsvSource({
-    "MODE, failed, false",
-    "UNIT, containerd.service, false",
-    "sysctl.conf, vm.swappiness = 10, false",
-    "DB_PASSWORD, sunshine, true",
-    "app.conf, password = sunshine, true",
-    "ID, x7Gq2LmP, true",
-    "URL, https://me:sunshine@example.com, true"
-  })
-  void ordinaryWordsAreMaskedOnlyAsCredentials(String name, String value, boolean masked) {
-    assertEquals(masked, Redaction.sensitiveLines(name, value).anyMatch(value::equals));
-  }
-
+class PackageMaskingTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -52,7 +39,8 @@ class RedactionTest {
             "nw", "r", "", "", "", 1, "id", earlier.spec().packages(), RevisionState.NONE);
 
     assertEquals(
-        masked, Redaction.of(withPackages("{}"), new Revisions(List.of(revision))).apply(text));
+        masked,
+        PackageMasking.masker(withPackages("{}"), new Revisions(List.of(revision))).mask(text));
   }
 
   private static NodeWrightView withPackages(String packages) {
