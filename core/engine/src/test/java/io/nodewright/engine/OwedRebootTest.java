@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
@@ -28,6 +29,21 @@ class OwedRebootTest {
       fleet.settle().complete("n1", name);
     }
     fleet.settle();
+  }
+
+  @Test
+  void aRebootThatEndsItsOwnContainerIsNoErrorUntilTheRetryFails() {
+    fleet.nodeWright(aNodeWright("nw").with(rebooting("p")));
+    complete("p", 2);
+    var killed = new Attempt.ContainerState.Terminated(255, "Unknown", "", fleet.now());
+
+    fleet.interruptPod("n1", "p", 0, killed, "").reconcile("nw");
+    assertEquals(List.of(), fleet.events("interrupt"));
+
+    fleet.interruptPod("n1", "p", 1, killed, "").reconcile("nw");
+    assertEquals(
+        List.of("Node: Package [p:1.0.0] state erroring on [nodewright:nw]"),
+        fleet.events("interrupt"));
   }
 
   @Test

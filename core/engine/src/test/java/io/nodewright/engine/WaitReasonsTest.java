@@ -286,7 +286,7 @@ class WaitReasonsTest {
     fleet.nodeWright(aNodeWright("nw").with(app.config("k", "1"))).runToCompletion();
 
     fleet.edit("nw", aNodeWright("nw").with(app.config("k", "2")).paused()).settle();
-    assertEquals(List.of("run `kubectl nodewright resume nw`"), configRemedies());
+    assertEquals(List.of("kubectl nodewright resume nw"), configRemedies());
 
     fleet.delete("nw").settle();
     assertEquals(List.of(""), configRemedies());

@@ -111,7 +111,7 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private void explainNodeWright(Explanation fleet, String name, Instant now) {
-    Explanation.Report report = fleet.of(name, now);
+    Explanation.Report report = fleet.masked(name, now);
     List<Finding> findings = report.findings();
     TimeLeft timeLeft = fleet.timeLeft(report, now);
     if (session.format().machineReadable()) {
@@ -139,18 +139,23 @@ final class ExplainCommand implements Callable<Integer> {
         .ifPresent(
             timeLeft.range().isPresent() ? session.console()::result : session.console()::detail);
     ExplainRenderer.lines(findings, false, now).forEach(session.console()::result);
-    DriftText.lines(report.drift(), now).forEach(session.console()::result);
+    DriftText.lines(report.nodeWright(), report.drift(), now).forEach(session.console()::result);
   }
 
   private static String header(NodeWrightView view) {
-    return "NodeWright %s: %s, %s nodes complete%s"
+    return "NodeWright %s: %s%s, %s nodes complete%s"
         .formatted(
             view.name(),
             view.status().status().word(),
+            deleting(view),
             view.status().completeNodes(),
             RevisionClient.neededFor(view) && view.status().rollout().revision() > 0
                 ? " at revision " + view.status().rollout().revision()
                 : "");
+  }
+
+  private static String deleting(NodeWrightView view) {
+    return view.deleting() ? ", being deleted" : "";
   }
 
   private void explainNodes(Explanation fleet, List<String> nodes, String only, Instant now) {
@@ -166,17 +171,18 @@ final class ExplainCommand implements Callable<Integer> {
       }
       for (NodeWrightView view : concerning) {
         Explanation.Report report =
-            reports.computeIfAbsent(view.name(), name -> fleet.of(name, now)).on(node);
+            reports.computeIfAbsent(view.name(), name -> fleet.masked(name, now)).on(node);
         all.addAll(report.document());
         if (!session.format().machineReadable()) {
           session
               .console()
               .result(
                   "node %s, NodeWright %s: %s"
-                          .formatted(node, view.name(), fleet.status(view, node))
+                          .formatted(node, view.name(), fleet.status(view, node) + deleting(view))
                       + (report.drifted() ? ", drifted" : ""));
           ExplainRenderer.lines(report.findings(), true, now).forEach(session.console()::result);
-          DriftText.lines(report.drift(), now).forEach(session.console()::result);
+          DriftText.lines(report.nodeWright(), report.drift(), now)
+              .forEach(session.console()::result);
         }
       }
     }

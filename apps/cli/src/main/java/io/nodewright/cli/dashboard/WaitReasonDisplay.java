@@ -2,9 +2,10 @@ package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.explain.ExplainRenderer;
+import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.KubectlSuggestion;
-import io.nodewright.cli.explain.Remedy;
 import io.nodewright.engine.inspection.DriftFinding;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
@@ -27,30 +28,17 @@ record WaitReasonDisplay(
   private static final Pattern FINAL_COMMAND = Pattern.compile("kubectl nodewright [^`,;]*$");
 
   static WaitReasonDisplay of(Rollout rollout, Verdict verdict, Instant now) {
-    boolean quotesError =
-        switch (verdict.reason()) {
-          case RETRYING,
-              TIMED_OUT,
-              WAITS_FOR_INTERRUPT,
-              REFUSED,
-              POD_REJECTED,
-              PREFLIGHT_FAILED,
-              ROLLED_BACK,
-              ROLLOUT_STOPPED ->
-              true;
-          default -> false;
-        };
     String severity = verdict.reason().severity().name().toLowerCase(Locale.ROOT);
     return new WaitReasonDisplay(
         verdict.reason().word(),
         severity,
         severity,
         verdict.packageName(),
-        quotesError ? rollout.masker().mask(verdict.message()) : verdict.message(),
+        Explanation.masked(verdict, rollout.masker()).message(),
         verdict.since() instanceof Since.At(var time)
             ? "for " + ExplainRenderer.formatAge(Duration.between(time, now))
             : "",
-        Remedy.of(rollout.name(), verdict, false),
+        Remedies.of(rollout.name(), verdict, false),
         KubectlSuggestion.of(rollout.name(), verdict));
   }
 

@@ -1,6 +1,7 @@
 package io.nodewright.cli.explain;
 
 import io.nodewright.engine.inspection.DriftFinding;
+import io.nodewright.engine.internal.shared.Remedies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,8 +38,8 @@ public final class DriftText {
   }
 
   /// The remedy, with a placeholder for the node's name.
-  public static String remedyForAnyNode(DriftFinding finding) {
-    return finding.remedy().replace("--node " + finding.node(), "--node <node>");
+  public static String remedyForAnyNode(String nodeWright, DriftFinding finding) {
+    return Remedies.ofDrift(finding.state(), nodeWright, finding.packageName(), Remedies.ANY_NODE);
   }
 
   /// How long ago the package was checked; empty if it never was.
@@ -55,7 +56,7 @@ public final class DriftText {
 
   /// Renders the findings as indented lines. Nodes with the same package and message share a line,
   /// which shows the age of their oldest check.
-  public static List<String> lines(List<DriftFinding> findings, Instant now) {
+  public static List<String> lines(String nodeWright, List<DriftFinding> findings, Instant now) {
     Map<List<String>, List<DriftFinding>> groups =
         findings.stream()
             .collect(
@@ -75,7 +76,9 @@ public final class DriftText {
                   message(oldest),
                   age.isEmpty() ? "" : " (checked " + age + " ago)"));
       if (!oldest.remedy().isEmpty()) {
-        lines.add("    remedy: " + (same.size() > 1 ? remedyForAnyNode(oldest) : oldest.remedy()));
+        lines.add(
+            "    remedy: "
+                + (same.size() > 1 ? remedyForAnyNode(nodeWright, oldest) : oldest.remedy()));
       }
     }
     return lines;

@@ -2,6 +2,7 @@ package io.nodewright.cli.explain;
 
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.explain.Explanation.Finding;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
@@ -90,7 +91,7 @@ public final class ExplainRenderer {
             + (head.isEmpty() ? "" : head + ": ")
             + subject.message()
             + since(first.verdict(), now));
-    String remedy = Remedy.of(first.nodeWright(), first.verdict(), same.size() > 1);
+    String remedy = Remedies.of(first.nodeWright(), first.verdict(), same.size() > 1);
     if (!remedy.isEmpty()) {
       lines.add("    remedy: " + remedy);
     }
@@ -116,7 +117,7 @@ public final class ExplainRenderer {
         case Since.At(var time) -> json.put("since", time.toString());
         case Since.Unknown _ -> json.putNull("since");
       }
-      json.put("release", Remedy.of(each.nodeWright(), verdict, false));
+      json.put("release", Remedies.of(each.nodeWright(), verdict, false));
       json.put("lookDeeper", KubectlSuggestion.of(each.nodeWright(), verdict));
       document.add(json);
     }

@@ -1,5 +1,6 @@
 package io.nodewright.cli.explain;
 
+import io.nodewright.api.internal.PackageMasking;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.cli.cluster.Lister;
 import io.nodewright.cli.cluster.OperatorDeployment;
@@ -17,6 +18,7 @@ import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.masking.Masker;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +83,25 @@ public final class Explanation {
               .filter(each -> each.verdict().node().equals(node) || each.verdict().node().isEmpty())
               .toList(),
           checks.stream().filter(each -> each.node().equals(node)).toList());
+    }
+
+    private Report masked(Masker masker) {
+      return new Report(
+          nodeWright,
+          findings.stream()
+              .map(each -> new Finding(nodeWright, Explanation.masked(each.verdict(), masker)))
+              .toList(),
+          checks.stream()
+              .map(
+                  each ->
+                      new DriftFinding(
+                          each.node(),
+                          each.packageName(),
+                          each.state(),
+                          each.checked(),
+                          masker.mask(each.message()),
+                          each.remedy()))
+              .toList());
     }
 
     public boolean drifted() {
@@ -164,6 +185,36 @@ public final class Explanation {
             .map(each -> new Finding(nodeWright, each))
             .toList();
     return new Report(nodeWright, findings, decision.drift());
+  }
+
+  /// Like [#of], with the packages' values masked where a step is quoted.
+  public Report masked(String nodeWright, Instant now) {
+    Report report = of(nodeWright, now);
+    return nodeWright(nodeWright)
+        .map(view -> report.masked(PackageMasking.masker(view, seen.revisionsOf(view))))
+        .orElse(report);
+  }
+
+  /// Masks the message if it can quote a step. Others would only lose the names in them.
+  public static Verdict masked(Verdict wait, Masker masker) {
+    return switch (wait.reason()) {
+      case RETRYING,
+          TIMED_OUT,
+          WAITS_FOR_INTERRUPT,
+          REFUSED,
+          POD_REJECTED,
+          PREFLIGHT_FAILED,
+          ROLLED_BACK,
+          ROLLOUT_STOPPED ->
+          new Verdict(
+              wait.node(),
+              wait.packageName(),
+              wait.reason(),
+              masker.mask(wait.message()),
+              wait.since(),
+              wait.remedy());
+      default -> wait;
+    };
   }
 
   /// Estimates the rest of the rollout that `report` describes.

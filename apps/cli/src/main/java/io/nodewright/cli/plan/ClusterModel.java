@@ -36,7 +36,7 @@ record ClusterModel(
 
   ClusterModel(EngineSettings settings, NodeModel nodes, PodModel pods) {
     this(
-        settings,
+        settings.toBuilder().forecast(true).build(),
         nodes,
         new NodeWrightModel(),
         new SnapshotCachingMap<>(),

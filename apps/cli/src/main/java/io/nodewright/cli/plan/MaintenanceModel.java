@@ -1,7 +1,6 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.node.NodePatches;
-import io.nodewright.cli.console.DurationText;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.internal.shared.PolicyCapacity;
@@ -139,23 +138,6 @@ final class MaintenanceModel {
         .sorted(Comparator.reverseOrder())
         .limit(domains)
         .reduce(0, Integer::sum);
-  }
-
-  /// Replaces the end of each soak in the message with its length. Stages take no time in a
-  /// forecast, so a real soak ends later.
-  String withSoakDurations(String message) {
-    String result = message;
-    for (MaintenancePolicyView policy : all().values()) {
-      for (MaintenanceSlot slot : policy.status().slots().values()) {
-        if (slot.phase() == MaintenanceSlot.Phase.SOAKING) {
-          result =
-              result.replace(
-                  "until " + expiry(policy, slot),
-                  "for " + DurationText.text(policy.spec().soak()));
-        }
-      }
-    }
-    return result;
   }
 
   private Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) {

@@ -1,8 +1,8 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.cli.explain.DriftText;
-import io.nodewright.cli.explain.Remedy;
 import io.nodewright.engine.inspection.DriftFinding;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class WaitReasonLog {
   void add(String nodeWright, Verdict wait) {
     Cause cause =
         new Cause(
-            nodeWright, wait.reason().word(), wait.message(), Remedy.of(nodeWright, wait, true));
+            nodeWright, wait.reason().word(), wait.message(), Remedies.of(nodeWright, wait, true));
     SortedSet<String> held = nodes.computeIfAbsent(cause, _ -> new TreeSet<>());
     if (!wait.node().isEmpty()) {
       held.add(wait.node());
@@ -33,7 +33,7 @@ final class WaitReasonLog {
             nodeWright,
             drift.state().word(),
             "package %s: %s".formatted(drift.packageName(), drift.message()),
-            DriftText.remedyForAnyNode(drift));
+            DriftText.remedyForAnyNode(nodeWright, drift));
     nodes.computeIfAbsent(cause, _ -> new TreeSet<>()).add(drift.node());
   }
 

@@ -72,7 +72,6 @@ final class WaitReview {
   /// and removes them from the model. Returns whether any pod was removed.
   boolean review(NodeWrightView view, Decision decision, RolloutLog log, Instant now) {
     Set<Reason> found = EnumSet.noneOf(Reason.class);
-    Map<String, String> messages = new HashMap<>();
     boolean unblocked = false;
     // Once a stage has run, skip routine waits: nearly every node has one. The only one worth
     // reporting, the wait for an earlier NodeWright, occurs before the first stage.
@@ -82,17 +81,7 @@ final class WaitReview {
     for (Verdict wait : current) {
       if (isNewDelay(view.name(), wait)) {
         found.add(wait.reason());
-        String message =
-            messages.computeIfAbsent(wait.message(), cluster.maintenance()::withSoakDurations);
-        delays.add(
-            view.name(),
-            new Verdict(
-                wait.node(),
-                wait.packageName(),
-                wait.reason(),
-                message,
-                wait.since(),
-                wait.remedy()));
+        delays.add(view.name(), wait);
       } else if (decision.podsWanted().contains(wait.node())
           && cluster.pods().unblock(wait.reason(), cluster.nodes().get(wait.node()), view)) {
         blockers.add(view.name(), wait);
@@ -111,13 +100,8 @@ final class WaitReview {
         Optional.ofNullable(stored.get(view.name()))
             .filter(before -> before.status().rollout().pendingApproval().equals(pending))
             .flatMap(before -> HeldNodes.of(before.status()).find(Reason.APPROVAL))
-            .orElseGet(() -> withoutHealth(forecast));
+            .orElse(forecast);
     delays.add(view.name(), wait.on(forecast.node()));
-  }
-
-  private static Verdict withoutHealth(Verdict wait) {
-    return Verdict.onAllNodes(
-        "", wait.reason(), wait.message().replaceFirst(" \\(healthy: [^)]*\\)", ""), wait.remedy());
   }
 
   private boolean isNewDelay(String nodeWright, Verdict wait) {

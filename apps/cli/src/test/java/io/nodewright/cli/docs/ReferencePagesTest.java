@@ -38,6 +38,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void waitReasons() throws IOException {
+    assertCurrent("wait-reasons.md", WaitReasonReference.render());
+  }
+
+  @Test
   void settings() throws IOException, InvalidSettingsException {
     assertCurrent("settings.md", SettingsReference.render());
   }

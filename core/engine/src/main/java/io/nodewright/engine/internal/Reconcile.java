@@ -32,8 +32,8 @@ import io.nodewright.engine.internal.report.DriftReport;
 import io.nodewright.engine.internal.report.RolloutReport;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
+import io.nodewright.engine.internal.report.StatusTruncation;
 import io.nodewright.engine.internal.report.UnsupportedNodes;
-import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict;
@@ -63,7 +63,7 @@ public final class Reconcile {
   private final NodeOrderAssigner orders;
   private final IdleNodes idle;
   private final List<NodeActions> nodeActions = new ArrayList<>();
-  private final List<Action> own = new ArrayList<>();
+  private List<Action> own = new ArrayList<>();
   private final List<String> slotsWanted = new ArrayList<>();
   private final SortedSet<String> podsWanted = new TreeSet<>();
   private final Verdicts.Builder verdicts;
@@ -111,39 +111,64 @@ public final class Reconcile {
       idle.keepTimers();
       return result(view.status(), NodePlans.NONE, true);
     }
-    Checks checks = factory.of(scope);
+    Batches batches = admit(factory.of(scope));
+    ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
+    NodePlans plans = planNodes(batches, configDelivery);
+    planOtherNodes();
+    planConfigMaps(configDelivery);
+    PublishedStatus status = planOwnWrites(batches, plans, configDelivery);
+    return result(status, plans, configDelivery.anyHeld());
+  }
+
+  private Batches admit(Checks checks) {
     Batches batches = planner.admit(checks);
     AdmissionCheck.SlotAndPodWatchRequests requests =
         new AdmissionCheck.SlotAndPodWatchRequests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
-    ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
+    return batches;
+  }
+
+  private NodePlans planNodes(Batches batches, ConfigDelivery configDelivery) {
     SharedPlanState shared =
         new SharedPlanState(configDelivery, orders, new AttemptGate(context), scope.repairRound());
     NodePlans plans = planner.plan(batches, startLimit, shared, idle, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
     RolloutReport.rolledBack(context).ifPresent(verdicts::add);
-    verdicts.addAll(UnsupportedNodes.verdicts(scope));
-    nodeActions.addAll(RuntimeTaintPlanner.newNodes(context, verdicts));
-    nodeActions.addAll(cleanup.outOfScope(scope.outside()));
-    if (!view.deletingDependents()) {
-      own.addAll(new OwnedConfigMaps(context, scope).actions());
-    }
-    own.addAll(configDelivery.actions());
-    own.addAll(orders.confirmClaims(configDelivery));
-
     attempts =
         Optional.of(
             new AttemptLogUpdate(
                 scope,
                 context.guarded() ? plans.mayStart() : Set.of(),
                 shared.attempts().waiting()));
-    StatusReport report =
-        new StatusReport(scope, planner.order(), plans, batches, configDelivery, drift);
-    return result(
-        report.publish(verdicts.build(), idle.lasting(), attempts.get(), own),
-        plans,
-        configDelivery.anyHeld());
+    return plans;
+  }
+
+  /// Plans the nodes on which no package may run: unsupported, new and deselected ones.
+  private void planOtherNodes() {
+    verdicts.addAll(UnsupportedNodes.verdicts(scope));
+    nodeActions.addAll(RuntimeTaintPlanner.newNodes(context, verdicts));
+    nodeActions.addAll(cleanup.outOfScope(scope.outside()));
+  }
+
+  private void planConfigMaps(ConfigDelivery configDelivery) {
+    if (!context.view().deletingDependents()) {
+      own.addAll(new OwnedConfigMaps(context, scope).actions());
+    }
+    own.addAll(configDelivery.actions());
+    own.addAll(orders.confirmClaims(configDelivery));
+  }
+
+  private PublishedStatus planOwnWrites(
+      Batches batches, NodePlans plans, ConfigDelivery configDelivery) {
+    OwnWrites writes = new OwnWrites(scope, batches, plans, attempts.orElseThrow());
+    Optional<String> applied = new StatusActions(scope, own).applied(plans.individual());
+    PublishedStatus status =
+        new StatusReport(scope, planner.order(), plans, batches, configDelivery, drift)
+            .derive(writes.outcome(), verdicts.build(), idle.lasting(), applied);
+    PublishedStatus stored = StatusTruncation.apply(context, status);
+    own = writes.inOrder(stored, own, configDelivery);
+    return status.withConditions(stored.conditions());
   }
 
   /// Whether the status is missing while a write that may cordon a node is in flight. If so, no
@@ -220,7 +245,7 @@ public final class Reconcile {
                     RequeueAfter.at(scope, plans, poll, startLimit.reached()))));
     return new Result(
         nodeActions,
-        confirmMissingNodes(own),
+        OwnWrites.confirmMissingNodes(scope, own),
         overdue.map(this::withVerdict).orElseGet(verdicts::build),
         status,
         validity.requeueAt(now),
@@ -237,37 +262,5 @@ public final class Reconcile {
 
   private List<Verdict> withVerdict(Verdict added) {
     return Stream.concat(verdicts.build().stream(), Stream.of(added)).toList();
-  }
-
-  /// If the status lists nodes that the cache lacks, prepends an action that confirms their
-  /// deletion with a live read. With an incomplete cache, `actions` could apply a `configMap` edit,
-  /// drop a batch member or remove the finalizer too early.
-  private List<Action> confirmMissingNodes(List<Action> actions) {
-    if (actions.isEmpty()) {
-      return actions;
-    }
-    SortedSet<String> missing = new TreeSet<>();
-    PublishedStatus before = context.view().status();
-    collectMissing(before.nodePriority(), missing);
-    collectMissing(before.nodeBootIds(), missing);
-    if (missing.isEmpty()) {
-      return actions;
-    }
-    List<Action> all = new ArrayList<>();
-    all.add(new Action.ConfirmGone(missing));
-    all.addAll(actions);
-    return all;
-  }
-
-  private void collectMissing(SortedMap<String, ?> names, SortedSet<String> missing) {
-    ByName<?> present = scope.index().nodes();
-    if (present.placesOf(names).cardinality() == names.size()) {
-      return; // fast path: no node is missing
-    }
-    for (String name : names.keySet()) {
-      if (!present.containsKey(name)) {
-        missing.add(name);
-      }
-    }
   }
 }

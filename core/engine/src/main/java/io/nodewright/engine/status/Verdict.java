@@ -68,90 +68,171 @@ public record Verdict(
     ROLLOUT
   }
 
-  /// What a node or package is doing or waiting for.
+  /// What a node or package is doing or waiting for. The manual quotes each comment: its first
+  /// sentence as the meaning, and any other as the remedy.
   public enum Reason {
+    /// Nothing is left to run.
     COMPLETE("Complete", Severity.NONE, Category.PROGRESS),
+    /// A stage or interrupt is running.
     RUNNING("Running", Severity.NONE, Category.PROGRESS),
+    /// A Job is being created.
     STARTING("Starting", Severity.NONE, Category.PROGRESS),
+    /// A stage has failed or cannot start, and is retried. Read its last error, and fix the cause.
     RETRYING("StageRetrying", Severity.BLOCKED, Category.STAGE),
+    /// A stage has used up its retries or its time. Fix the cause, then delete the Job or change
+    /// the package.
     TIMED_OUT("StageFailed", Severity.FAILED, Category.STAGE),
+    /// Other nodes go first.
     WAITS_FOR_BATCH("Batch", Severity.ROUTINE, Category.SCHEDULING),
+    /// An earlier NodeWright has not finished. See that NodeWright.
     WAITS_FOR_ORDER("EarlierNodeWright", Severity.ROUTINE, Category.SCHEDULING),
+    /// Another package must be installed or uninstalled first.
     WAITS_FOR_DEPENDENCY("Dependency", Severity.ROUTINE, Category.STAGE),
+    /// With `serial`, another package is running on the node.
     WAITS_FOR_SERIAL_TURN("Serial", Severity.ROUTINE, Category.STAGE),
+    /// An earlier Job is being deleted.
     WAITS_FOR_JOB_TO_GO("JobTerminating", Severity.ROUTINE, Category.STAGE),
+    /// The package's ConfigMap is being created.
     WAITS_FOR_CONFIG_MAP("ConfigMapPending", Severity.ROUTINE, Category.SPEC),
+    /// The operator is recording the last step.
     WAITS_FOR_WRITE("Recording", Severity.NONE, Category.PROGRESS),
+    /// The node is being cordoned.
     WAITS_FOR_CORDON("Cordoning", Severity.NONE, Category.DRAIN),
+    /// The node's pods have not been listed yet.
     WAITS_FOR_PODS_TO_BE_SEEN("ListingPods", Severity.ROUTINE, Category.DRAIN),
+    /// Pods match `podNonInterruptLabels`. Wait for them, stop them, or change the selector.
     WAITS_FOR_PROTECTED_PODS("NonInterruptPodsRunning", Severity.HELD, Category.DRAIN),
+    /// Pods are being evicted.
     DRAINING("Draining", Severity.ROUTINE, Category.DRAIN),
+    /// An eviction was denied, or `drainConfig` protects a pod. Relax the PodDisruptionBudget, or
+    /// remove the pod.
     DRAIN_BLOCKED("DrainBlocked", Severity.BLOCKED, Category.DRAIN),
+    /// Pods remain after `drainConfig.timeout`. Remove them, or raise the timeout.
     DRAIN_TIMED_OUT("DrainTimeout", Severity.FAILED, Category.DRAIN),
+    /// An interrupt is due or running on the node.
     WAITS_FOR_INTERRUPT("Interrupt", Severity.ROUTINE, Category.STAGE),
+    /// A `configMap` edit waits until the previous config has reached every node.
     CONFIG_CHANGE_HELD("ConfigHeld", Severity.ROUTINE, Category.SPEC),
+    /// A `configMap` edit is being delivered.
     CONFIG_CHANGE_OPENING("ConfigChanging", Severity.NONE, Category.SPEC),
     /// No longer reported: an uninstall removes whichever version is installed.
     UNINSTALL_SUPERSEDED("UninstallVersionChanged", Severity.BLOCKED, Category.SPEC),
+    /// The package's record does not fit in the Node's annotations. Remove packages or other
+    /// annotations.
     RECORD_TOO_LARGE("NodeStateTooLarge", Severity.BLOCKED, Category.NODE),
+    /// Under `REAPPLY_ON_REBOOT`, the node's state is being reset.
     REBOOTED("Rebooted", Severity.ROUTINE, Category.PROGRESS),
+    /// The runtime-required taint is being added.
     WAITS_FOR_TAINT("Tainting", Severity.ROUTINE, Category.NODE),
+    /// The node keeps the runtime-required taint for another NodeWright. See that NodeWright.
     WAITS_FOR_OTHERS("RuntimeRequired", Severity.ROUTINE, Category.NODE),
+    /// The node has the ignore label. Run `kubectl nodewright node unignore`.
     IGNORED("Ignored", Severity.HELD, Category.NODE),
+    /// The node has a taint that package pods do not tolerate. Remove it, or add it to
+    /// `additionalTolerations`.
     TAINTED("TaintNotTolerable", Severity.BLOCKED, Category.NODE),
+    /// The NodeWright is paused. Run `kubectl nodewright resume`.
     PAUSED("Paused", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    /// The NodeWright is disabled. Run `kubectl nodewright enable`.
     DISABLED("Disabled", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    /// The DeploymentPolicy does not exist. Create it, or change `spec.deploymentPolicy`.
     POLICY_MISSING(
         "DeploymentPolicyNotFound", Severity.BLOCKED, Category.SPEC, WaitStartScope.ROLLOUT),
+    /// The node's state annotation cannot be parsed. Repair it, or run `kubectl nodewright node
+    /// reset`.
     STATE_UNREADABLE("NodeStateMalformed", Severity.BLOCKED, Category.NODE),
+    /// Another owner's object has the name of a Job or ConfigMap. Remove or rename that object.
     NAME_TAKEN("NameConflict", Severity.BLOCKED, Category.STAGE),
+    /// The API server rejects one of the operator's writes. Fix the quota, policy or permission
+    /// that it names.
     REFUSED("RequestRejected", Severity.BLOCKED, Category.STAGE),
+    /// The spec is invalid. Correct it.
     SPEC_UNUSABLE("InvalidSpec", Severity.BLOCKED, Category.SPEC, WaitStartScope.ROLLOUT),
+    /// The NodeWright is being deleted, so only uninstalls start.
     BEING_DELETED("Deleting", Severity.ROUTINE, Category.PROGRESS),
+    /// The budget is 0, or is taken by nodes that cannot continue. Release those nodes, or raise
+    /// the budget.
     BUDGET_EXHAUSTED("BudgetExhausted", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    /// The node does not run Linux, and is skipped.
     UNSUPPORTED_OS("NotLinux", Severity.NONE, Category.NODE),
+    /// The migration of a Skyhook has not finished. Run `kubectl nodewright migrate --check`.
     MIGRATION_HELD("MigrationHeld", Severity.BLOCKED, Category.SCHEDULING),
+    /// `onFailure` or a `failureThreshold` has stopped the rollout. Fix the node or the package, or
+    /// run `kubectl nodewright rollout undo`.
     ROLLOUT_STOPPED("RolloutStopped", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    /// The package depends on one that is uninstalled. Install that one, or remove the dependency.
     DEPENDENCY_UNINSTALLED("DependencyUninstalled", Severity.BLOCKED, Category.SPEC),
+    /// The package depends on one that the spec lacks. Add that one, or remove the dependency.
     DEPENDENCY_MISSING("DependencyMissing", Severity.BLOCKED, Category.SPEC),
+    /// The Job's pod has not started yet.
     POD_PENDING("PodPending", Severity.ROUTINE, Category.STAGE),
+    /// The kubelet rejects the pod, or the API server has for two minutes. Fix the cause that it
+    /// quotes.
     POD_REJECTED("PodRejected", Severity.BLOCKED, Category.STAGE),
+    /// A pod remains a minute after its grace period. Check its finalizers, and the node's kubelet.
     POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED, Category.DRAIN),
+    /// A pod has package labels but no Job. Delete it.
     LEFTOVER_POD("LeftoverPod", Severity.BLOCKED, Category.STAGE),
+    /// The node has asked a MaintenancePolicy for a slot.
     MAINTENANCE_SLOT("MaintenanceSlot", Severity.ROUTINE, Category.MAINTENANCE),
+    /// No maintenance window is open. Wait, or override the policy.
     MAINTENANCE_WINDOW(
         "MaintenanceWindow", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    /// The policy's `maxUnavailable` is reached. Wait, or restore the unavailable nodes.
     MAINTENANCE_BUDGET(
         "MaintenanceBudget", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    /// The policy's `maxDomains` is reached.
     MAINTENANCE_TOPOLOGY(
         "MaintenanceTopology", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    /// A cluster-wide health check of the policy fails. Fix the cause, or override the policy.
     MAINTENANCE_HEALTH(
         "MaintenanceHealthCheck", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    /// A MaintenancePolicy is invalid. Correct it.
     MAINTENANCE_POLICY_INVALID(
         "InvalidMaintenancePolicy", Severity.BLOCKED, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    /// The operator starts fewer nodes while the API server or Job controller is behind.
     THROTTLED("Throttled", Severity.ROUTINE, Category.SCHEDULING),
+    /// The operator cannot list MaintenancePolicies. Restore its permission, or the CRD.
     MAINTENANCE_POLICY_UNREADABLE(
         "MaintenancePolicyUnreadable",
         Severity.BLOCKED,
         Category.MAINTENANCE,
         WaitStartScope.ROLLOUT),
+    /// Another control-plane node is unavailable. Wait, or restore that node.
     MAINTENANCE_CONTROL_PLANE(
         "MaintenanceControlPlane", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    /// The node has finished, and has yet to pass its health checks or soak.
     HEALTH_CHECK_PENDING("HealthCheckPending", Severity.ROUTINE, Category.HEALTH),
+    /// The node fails a health check. Repair the node, or fix the package.
     HEALTH_CHECK_FAILING("HealthCheckFailing", Severity.HELD, Category.HEALTH),
+    /// The node has failed a health check for `healthTimeout`. Repair the node, or fix the package.
     HEALTH_CHECK_TIMED_OUT("HealthCheckTimeout", Severity.FAILED, Category.HEALTH),
+    /// Another node has not passed its health checks. See that node.
     OTHER_NODE_UNHEALTHY("OtherNodeUnhealthy", Severity.HELD, Category.MAINTENANCE),
+    /// The node's drain was blocked, and resumes later. Fix what blocked it.
     DRAIN_POSTPONED("DrainPostponed", Severity.HELD, Category.MAINTENANCE),
+    /// A reboot waits until the node's volumes are detached. Check the VolumeAttachments.
     WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD, Category.DRAIN),
+    /// The rollout has reached a `pauseAt` step. Run `kubectl nodewright rollout approve`.
     APPROVAL("Approval", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    /// `onFailure` has rolled the revision back. Fix or revert `spec.packages`.
     ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT),
+    /// The node's preflight has not finished.
     PREFLIGHT("Preflight", Severity.ROUTINE, Category.STAGE),
+    /// The node has failed its preflight. Fix the host or the package.
     PREFLIGHT_FAILED("PreflightFailed", Severity.BLOCKED, Category.STAGE),
+    /// A stage waits for a `needs-interrupt` answer, or for another inspection to end.
     INSPECTING("Inspecting", Severity.ROUTINE, Category.STAGE),
+    /// After a minute, a pod has not started on a NotReady node, or its node is unreachable.
+    /// Recover the node, or delete it.
     NODE_NOT_READY("NodeNotReady", Severity.BLOCKED, Category.NODE),
-    /// A wait that should take seconds has lasted ten minutes.
+    /// A wait that should take seconds has lasted ten minutes. Check the Job's finalizers, and the
+    /// operator's log.
     OVERDUE("Overdue", Severity.BLOCKED, Category.PROGRESS),
+    /// A Job keeps being rejected or deleted, and is created less often. Find the controller that
+    /// does so.
     JOB_BACK_OFF("JobBackOff", Severity.BLOCKED, Category.STAGE),
+    /// The `drainDelay` of a MaintenancePolicy has not passed.
     DRAIN_DELAY("DrainDelay", Severity.ROUTINE, Category.DRAIN);
 
     private final String word;

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.admission;
 
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
@@ -29,6 +30,12 @@ public sealed interface Admission {
       Instant until,
       Set<HoldOption> options)
       implements Admission {
+
+    public Held {
+      if (!Activity.START.forbiddenBy(reason)) {
+        throw new IllegalArgumentException(reason + " is not classified as a hold");
+      }
+    }
 
     public Held(
         Effect effect, Reason reason, String cause, String remedy, Since since, Instant until) {

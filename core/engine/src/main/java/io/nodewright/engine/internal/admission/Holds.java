@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -52,6 +53,10 @@ public record Holds(List<Held> all, Instant until) {
 
   public boolean isOpen() {
     return all.isEmpty();
+  }
+
+  public boolean allow(Activity activity) {
+    return isOpen() || !any(held -> activity.forbiddenBy(held.reason()));
   }
 
   public boolean has(Reason reason) {

@@ -1,24 +1,21 @@
 package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.admission.Admission.Effect;
-import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.InspectionSettings;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutNode;
-import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -29,21 +26,6 @@ public final class InspectionSchedule {
   private static final int MAX_RUNNING_RECHECKS = 50;
 
   private static final Duration RATE_PERIOD = Duration.ofMinutes(1);
-
-  private static final Set<Reason> NO_OBSTACLE_TO_PREFLIGHT =
-      EnumSet.of(
-          Reason.PREFLIGHT,
-          Reason.PREFLIGHT_FAILED,
-          Reason.WAITS_FOR_PODS_TO_BE_SEEN,
-          Reason.WAITS_FOR_BATCH);
-  private static final Set<Reason> NO_OBSTACLE_TO_RECHECK =
-      EnumSet.of(
-          Reason.PREFLIGHT,
-          Reason.PREFLIGHT_FAILED,
-          Reason.WAITS_FOR_PODS_TO_BE_SEEN,
-          Reason.WAITS_FOR_BATCH,
-          Reason.APPROVAL,
-          Reason.ROLLOUT_STOPPED);
 
   private final Scope scope;
   private final Batches batches;
@@ -96,14 +78,13 @@ public final class InspectionSchedule {
     for (int i : batches.queue().sorted(unsettled).toArray()) {
       NodeContext node = scope.nodes().value(i);
       Holds holds = batches.holds(i);
-      boolean free = heldOnlyBy(holds, NO_OBSTACLE_TO_PREFLIGHT);
+      boolean free = holds.allow(Activity.PREFLIGHT);
       boolean next =
           free
               && !node.member()
               && !holds.has(Effect.BLOCK)
               && ahead.merge(compartmentOf.value(i), -1, Integer::sum) >= 0;
-      boolean retries =
-          holds.has(Reason.PREFLIGHT_FAILED) && heldOnlyBy(holds, NO_OBSTACLE_TO_RECHECK);
+      boolean retries = holds.has(Reason.PREFLIGHT_FAILED) && holds.allow(Activity.RECHECK);
       if (next || retries || (free && holds.has(Reason.PREFLIGHT))) {
         turns.put(node.name(), Turn.PREFLIGHT);
       }
@@ -117,7 +98,7 @@ public final class InspectionSchedule {
     for (int i = 0; i < scope.nodes().size(); i++) {
       NodeContext node = scope.nodes().value(i);
       boolean stored = !node.inspections().isEmpty();
-      if ((scheduled || stored) && heldOnlyBy(batches.holds(i), NO_OBSTACLE_TO_RECHECK)) {
+      if ((scheduled || stored) && batches.holds(i).allow(Activity.RECHECK)) {
         all.addAll(Rechecks.of(node));
       } else if (stored) {
         turns.put(node.name(), Turn.DECLINE_REQUESTS);
@@ -167,15 +148,5 @@ public final class InspectionSchedule {
     if (time.isAfter(now) && time.isBefore(changesAt)) {
       changesAt = time;
     }
-  }
-
-  /// Whether all holds are `harmless` or come from a MaintenancePolicy. Policies limit only
-  /// disruptions, so they never delay an inspection.
-  private static boolean heldOnlyBy(Holds holds, Set<Reason> harmless) {
-    return holds.all().stream()
-        .map(Held::reason)
-        .allMatch(
-            reason ->
-                reason.category() == Verdict.Category.MAINTENANCE || harmless.contains(reason));
   }
 }

@@ -4,6 +4,7 @@ import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.NodePicker;
 import io.nodewright.engine.rollout.RolloutNode;
@@ -63,7 +64,7 @@ public final class NodeQueue implements NodePicker {
   /// least two nodes have yet to start.
   public static boolean needsWorkloads(Scope scope) {
     return scope.context().view().spec().rollout().scheduling().leastDisruptive()
-        && !scope.context().suspended()
+        && scope.context().allows(Activity.GIVE_UP)
         && scope.representatives().values().stream()
                 .filter(node -> !node.ignored() && RolloutNodes.idle(node))
                 .limit(2)

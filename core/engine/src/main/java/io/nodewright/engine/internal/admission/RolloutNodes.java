@@ -4,6 +4,7 @@ import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.revision.NodeRun;
@@ -91,7 +92,7 @@ public final class RolloutNodes {
   /// Whether the NodeWright is being deleted and has nothing left to run on this node. If so, the
   /// node can return to service while other nodes are still uninstalling.
   public static boolean releasedByDeletion(NodeContext node) {
-    return node.deletionFinished() && !node.context().suspended();
+    return node.deletionFinished() && node.context().allows(Activity.GIVE_UP);
   }
 
   private static Work work(NodeContext node) {

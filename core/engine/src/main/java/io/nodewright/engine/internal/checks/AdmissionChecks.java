@@ -16,6 +16,7 @@ import io.nodewright.engine.internal.control.OnFailureCheck;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeWrightHolds;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.maintenance.MaintenanceCheck;
@@ -23,6 +24,7 @@ import io.nodewright.engine.internal.maintenance.NewNodePodsListedCheck;
 import io.nodewright.engine.internal.maintenance.OrderingDeadlockBreaker;
 import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -49,15 +51,15 @@ public final class AdmissionChecks {
             AdmissionChecks::stateReadable,
             AdmissionChecks::runtimeTaintInPlace,
             AdmissionChecks::rebootHandled,
-            everyNode(notPaused(context)),
-            everyNode(notDisabled(context)),
+            notHeldBy(Reason.PAUSED, Effect.SKIP, context),
+            notHeldBy(Reason.DISABLED, Effect.SKIP, context),
             everyNode(deletionMayProceed(scope)),
-            everyNode(specValid(context)),
+            notHeldBy(Reason.SPEC_UNUSABLE, Effect.DELAY, context),
             AdmissionChecks::notIgnored,
             AdmissionChecks::taintsTolerated,
             AdmissionChecks::namesAvailable,
             AdmissionChecks::predecessorsComplete,
-            everyNode(policyExists(context)));
+            notHeldBy(Reason.POLICY_MISSING, Effect.SKIP, context));
     List<AdmissionCheck> all = new ArrayList<>(checks);
     if (PreflightChecks.apply(context)) {
       all.add(PreflightChecks.notFailed(scope));
@@ -109,7 +111,7 @@ public final class AdmissionChecks {
             Effect.SKIP,
             Reason.STATE_UNREADABLE,
             "its state annotation cannot be parsed: " + node.unreadable().get(),
-            "repair or remove the annotation nodeState_" + node.context().name() + " on the node")
+            Remedies.repairState(node.context().name(), Remedies.ANY_NODE))
         : Admission.OPEN;
   }
 
@@ -131,28 +133,15 @@ public final class AdmissionChecks {
         : Admission.OPEN;
   }
 
-  private static Admission notPaused(ReconcileContext context) {
-    return context.view().paused()
-        ? new Held(
-            Effect.SKIP, Reason.PAUSED, "the NodeWright is paused", "remove the pause annotation")
-        : Admission.OPEN;
-  }
-
-  private static Admission notDisabled(ReconcileContext context) {
-    return context.view().disabled()
-        ? new Held(
-            Effect.SKIP,
-            Reason.DISABLED,
-            "the NodeWright is disabled",
-            "remove the disable annotation")
-        : Admission.OPEN;
-  }
-
-  private static Admission specValid(ReconcileContext context) {
-    return context.specProblem().isPresent()
-        ? new Held(
-            Effect.DELAY, Reason.SPEC_UNUSABLE, context.specProblem().get(), "correct the spec")
-        : Admission.OPEN;
+  private static AdmissionCheck notHeldBy(Reason hold, Effect effect, ReconcileContext context) {
+    return everyNode(
+        context.heldBy(hold)
+            ? new Held(
+                effect,
+                hold,
+                NodeWrightHolds.cause(hold, context),
+                NodeWrightHolds.remedy(hold, context))
+            : Admission.OPEN);
   }
 
   private static Admission notIgnored(NodeContext node) {
@@ -161,7 +150,7 @@ public final class AdmissionChecks {
             Effect.BLOCK,
             Reason.IGNORED,
             "the node has the ignore label",
-            "remove the ignore label")
+            Remedies.unignore(Remedies.ANY_NODE))
         : Admission.OPEN;
   }
 
@@ -207,16 +196,6 @@ public final class AdmissionChecks {
     return OrderingDeadlockBreaker.releases(node)
         ? held.with(Admission.HoldOption.RELEASE_CORDON)
         : held;
-  }
-
-  private static Admission policyExists(ReconcileContext context) {
-    return context.heldByPolicy()
-        ? new Held(
-            Effect.SKIP,
-            Reason.POLICY_MISSING,
-            "DeploymentPolicy \"" + context.view().spec().deploymentPolicy() + "\" not found",
-            "create the policy, or change spec.deploymentPolicy")
-        : Admission.OPEN;
   }
 
   private static Admission deletionMayProceed(Scope scope) {

@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.NodeRun;
@@ -44,7 +45,7 @@ final class RollbackTrigger {
       return List.of();
     }
     AutomaticRollback rollback = due(failures).orElse(null);
-    if (rollback != null && !context.suspended()) {
+    if (rollback != null && context.allows(Activity.GIVE_UP)) {
       return List.of(
           new Action.RecordRollback(view, rollback),
           context.event(

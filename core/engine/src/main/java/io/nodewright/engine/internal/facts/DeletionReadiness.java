@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.facts;
 
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.status.Texts;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -36,21 +37,17 @@ public final class DeletionReadiness {
               "the state of node(s) %s cannot be read; repair or remove annotation nodeState_%s there"
                   .formatted(Texts.some(unreadable), context.name())));
     }
-    if (uninstallWork() && context.view().paused()) {
-      return Optional.of(
-          new DeletionHold(
-              "PausedWithPendingUninstall",
-              "packages have to be uninstalled, but the NodeWright is paused; remove the pause"
-                  + " annotation"));
-    }
-    if (uninstallWork() && context.view().disabled()) {
-      return Optional.of(
-          new DeletionHold(
-              "DisabledWithPendingUninstall",
-              "packages have to be uninstalled, but the NodeWright is disabled; remove the"
-                  + " disable annotation"));
-    }
-    return Optional.empty();
+    return context
+        .forbids(Activity.RESUME)
+        .filter(_ -> uninstallWork())
+        .map(
+            hold ->
+                new DeletionHold(
+                    hold.word() + "WithPendingUninstall",
+                    "packages have to be uninstalled, but %s; run %s"
+                        .formatted(
+                            NodeWrightHolds.cause(hold, context),
+                            NodeWrightHolds.remedy(hold, context))));
   }
 
   /// Whether the NodeWright is being deleted and waits for no uninstall or health check.
@@ -58,7 +55,7 @@ public final class DeletionReadiness {
     return context.view().deleting()
         && hold().isEmpty()
         && !uninstallWork()
-        && (context.suspended()
+        && (!context.allows(Activity.GIVE_UP)
             || nodes.values().stream()
                 .noneMatch(node -> node.record().cordons() && node.health().keepsCordon()));
   }

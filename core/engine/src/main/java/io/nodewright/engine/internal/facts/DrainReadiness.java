@@ -13,6 +13,7 @@ import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.drain.TolerantPods;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -188,11 +189,10 @@ public final class DrainReadiness {
     return step() instanceof QuietStep.Quiet;
   }
 
-  /// Whether the drain has timed out. Never true while the NodeWright is paused, disabled or
-  /// missing its DeploymentPolicy; the timeout restarts afterwards.
+  /// Whether the drain has timed out. The timeout restarts after a hold that forbids giving up.
   public boolean timedOut() {
     return needed()
-        && !context.suspended()
+        && context.allows(Activity.GIVE_UP)
         && step() instanceof QuietStep.Drains(var drain)
         && drain instanceof DrainStep.TimedOut;
   }

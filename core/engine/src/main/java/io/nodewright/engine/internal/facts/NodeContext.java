@@ -5,6 +5,7 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobFate;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -17,6 +18,7 @@ import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -225,6 +227,13 @@ public final class NodeContext {
   /// What to do about the runtime-required taint.
   public TaintStep taintStep() {
     return facts().taintStep();
+  }
+
+  /// Whether the holds that need no batch allow the activity. `Holds` has the others too.
+  public boolean allows(Activity activity) {
+    return context().allows(activity)
+        && !(unreadable().isPresent() && activity.forbiddenBy(Reason.STATE_UNREADABLE))
+        && !(ignored() && activity.forbiddenBy(Reason.IGNORED));
   }
 
   /// Whether the node is due for the runtime-required taint, but is ignored. Nothing is written to

@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -22,7 +23,9 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +52,7 @@ public final class ReconcileContext {
   private final CurrentRevision revision;
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
+  private final List<Reason> holds = new ArrayList<>();
 
   public ReconcileContext(FleetSnapshot snapshot, NodeWrightView view, Instant now) {
     this.snapshot = snapshot;
@@ -77,6 +81,10 @@ public final class ReconcileContext {
         refusedOn.add(refusal.key().node());
       }
     }
+    addHold(Reason.PAUSED, view.paused());
+    addHold(Reason.DISABLED, view.disabled());
+    addHold(Reason.SPEC_UNUSABLE, specProblem().isPresent());
+    addHold(Reason.POLICY_MISSING, heldByPolicy());
     this.mayInterrupt = mayInterrupt(targets);
     for (ConfigMapView map : snapshot.configMaps().values()) {
       if (map.nodeWright().equals(view.name())) {
@@ -262,9 +270,25 @@ public final class ReconcileContext {
     return JobTemplate.of(spec, job.key().stage(), settings().agentImage(), keys);
   }
 
-  /// Whether the whole NodeWright is on hold, so that no stage starts and no drain times out.
-  public boolean suspended() {
-    return view.paused() || view.disabled() || heldByPolicy();
+  private void addHold(Reason reason, boolean applies) {
+    if (applies) {
+      holds.add(reason);
+    }
+  }
+
+  /// The first hold on the whole NodeWright that forbids the activity; empty if none does.
+  public Optional<Reason> forbids(Activity activity) {
+    return holds.isEmpty()
+        ? Optional.empty()
+        : holds.stream().filter(activity::forbiddenBy).findFirst();
+  }
+
+  public boolean heldBy(Reason hold) {
+    return holds.contains(hold);
+  }
+
+  public boolean allows(Activity activity) {
+    return forbids(activity).isEmpty();
   }
 
   /// Whether the spec names a DeploymentPolicy that does not exist.

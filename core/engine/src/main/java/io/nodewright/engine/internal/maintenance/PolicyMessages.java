@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.shared.Unavailability;
@@ -121,7 +122,10 @@ record PolicyMessages(
           "NodeWright %s, revoked and normally released in %ds"
               .formatted(slot.nodeWright(), SlotLifecycle.REVOCATION.toSeconds());
       case UNHEALTHY -> slot.message();
-      case SOAKING -> "soaking until " + SlotLifecycle.expiry(policy, slot);
+      case SOAKING ->
+          snapshot.settings().forecast()
+              ? "soaking for " + DrainTexts.shown(policy.spec().soak())
+              : "soaking until " + SlotLifecycle.expiry(policy, slot);
       case MISSING -> "deleted during its work; counts until " + SlotLifecycle.expiry(policy, slot);
     };
   }

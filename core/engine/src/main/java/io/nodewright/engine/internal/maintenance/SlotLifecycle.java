@@ -4,6 +4,7 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
@@ -233,16 +234,7 @@ final class SlotLifecycle {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()
             .flatMap(name -> on(node, name).stream())
-            .noneMatch(each -> each.record().cordons() && suspended(each));
-  }
-
-  private static boolean suspended(NodeContext node) {
-    ReconcileContext context = node.context();
-    return context.view().paused()
-        || context.view().disabled()
-        || context.specProblem().isPresent()
-        || context.heldByPolicy()
-        || node.unreadable().isPresent();
+            .noneMatch(each -> each.record().cordons() && !each.allows(Activity.WAIVE));
   }
 
   private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase) {

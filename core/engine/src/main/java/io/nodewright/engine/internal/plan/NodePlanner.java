@@ -33,12 +33,12 @@ import io.nodewright.engine.internal.plan.stage.JobResultRecorder;
 import io.nodewright.engine.internal.plan.stage.StageStarter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
@@ -57,10 +57,17 @@ public final class NodePlanner {
   private final NodeAdmission admission;
   private final NodePlanBuilder work;
 
+  /// Whether no hold keeps the node from being cordoned or drained, or from starting a stage.
+  private final boolean open;
+
   private NodePlanner(NodeContext node, NodeAdmission admission) {
     this.node = node;
     this.admission = admission;
     this.work = new NodePlanBuilder(node);
+    this.open = admission.holds().allow(Activity.START);
+    if (!open) {
+      work.hold();
+    }
   }
 
   /// The node's progress once this reconcile's patch is stored.
@@ -76,31 +83,37 @@ public final class NodePlanner {
   }
 
   private NodePlan run(SharedPlanState shared) {
-    if (!admission.holds().isOpen()) {
-      work.hold();
-    }
     List<StageJob> started = node.busy() ? reportOnly(shared) : applyRules(shared);
     Progress progress = progress();
-    // During a reset after a reboot, write no status or conditions until the boot ID is recorded.
-    boolean reset = node.reboot().due() && node.unreadable().isEmpty();
-    if (!reset) {
-      release(progress.settled());
-      NodeStatuses.conditions(node, work, progress.complete(), work.entries(), admission);
-    }
+    release(progress.settled());
+    setConditions(progress);
     HealthCheckPlanner.run(node, work);
     HistoryUpdate.run(
-        node,
-        work,
-        admission.holds().isOpen(),
-        progress.settled() && !HealthCheckPlanner.pending(node, work));
+        node, work, open, progress.settled() && !HealthCheckPlanner.pending(node, work));
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
-    // Don't write the status if the node just joined a batch: the next reconcile will patch it.
-    if (!admission.admittedNow() && !reset) {
+    publishStatus(progress);
+    reportWait(progress);
+    return result(started, progress.status());
+  }
+
+  /// Whether the node is being reset after a reboot. Until its boot ID is recorded, it is not
+  /// released and gets no status or conditions.
+  private boolean resetting() {
+    return node.reboot().due() && node.unreadable().isEmpty();
+  }
+
+  private void setConditions(Progress progress) {
+    if (!resetting()) {
+      NodeStatuses.conditions(node, work, progress.complete(), work.entries(), admission);
+    }
+  }
+
+  private void publishStatus(Progress progress) {
+    // A node that has just joined a batch is patched by the next reconcile anyway.
+    if (!admission.admittedNow() && !resetting()) {
       NodeStatuses.publish(node, work, progress.status());
     }
     NodeStatuses.events(node, work, progress.status());
-    reportWait(progress);
-    return result(started, progress.status());
   }
 
   /// Collects only the wait reasons of a node with writes in flight, so that the node stays listed
@@ -129,8 +142,7 @@ public final class NodePlanner {
     }
     node.packages().values().forEach(spec -> ConfigReset.run(spec, node, work));
     JobSuspender.run(node, work);
-    JobResultRecorder.run(node, work, !node.context().view().paused());
-    boolean open = admission.holds().isOpen();
+    JobResultRecorder.run(node, work, node.allows(Activity.RUN));
     InterruptWaiver.run(node, work, open);
     DrainPlanner.run(node, work, !open || InspectionExpiry.beforeCordon(node, work));
     List<StageJob> started =
@@ -147,7 +159,7 @@ public final class NodePlanner {
 
   /// Why no stage may start on the node.
   private Optional<Verdict> hold() {
-    return admission.holds().isOpen() && node.drain().timedOut()
+    return open && node.drain().timedOut()
         ? Optional.of(DrainWait.of(node, ""))
         : admission.holds().waitReason(node);
   }
@@ -185,26 +197,23 @@ public final class NodePlanner {
 
   /// Returns the node to service if its work has ended, or a hold asks for an uncordon.
   private void release(boolean settled) {
+    if (resetting()) {
+      return;
+    }
     boolean over =
         settled
             || RolloutNodes.releasedByDeletion(node)
             || admission.holds().has(Admission.HoldOption.RELEASE_CORDON);
-    if (over && !node.health().keepsCordon() && mayUncordon()) {
+    if (over && !node.health().keepsCordon() && node.allows(Activity.UNCORDON)) {
       Uncordon.run(node, work);
     }
     if (settled) {
       RebootReset.forgetReboot(node, work);
     }
     ScaleDownProtection.run(node, work);
-    boolean working =
-        DisruptiveWork.begun(node) || (node.drain().needed() && admission.holds().isOpen());
+    boolean working = DisruptiveWork.begun(node) || (node.drain().needed() && open);
     DisruptionUpdate.run(node, work, over ? node.health().keepsCordon() : working);
     RuntimeTaintPlanner.run(node, work);
-  }
-
-  private boolean mayUncordon() {
-    NodeWrightView view = node.context().view();
-    return node.unreadable().isEmpty() && !node.ignored() && !view.paused() && !view.disabled();
   }
 
   private void reportWait(Progress progress) {
@@ -259,7 +268,7 @@ public final class NodePlanner {
         node.record().state().published(),
         started,
         work.verdicts(),
-        podsWanted() && admission.holds().isOpen(),
+        podsWanted() && open,
         postponed ? emittedBefore() : work.emittedEvents(),
         unremarkable() && work.retryAt().equals(Instant.MAX),
         work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);

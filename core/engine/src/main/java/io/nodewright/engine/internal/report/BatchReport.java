@@ -21,8 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Renders batches as compartment statuses and events.
-record BatchReport(ReconcileContext context, Batches batches) {
-  SortedMap<String, CompartmentStatus> published(Membership membership, ByName<NodePlan> plans) {
+public record BatchReport(ReconcileContext context, Batches batches) {
+  public SortedMap<String, CompartmentStatus> published(
+      Membership membership, ByName<NodePlan> plans) {
     if (context.heldByPolicy()) {
       return storedCompartments(membership);
     }

@@ -4,12 +4,12 @@ import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
-import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.status.Conditions;
@@ -73,7 +73,12 @@ public final class DriftReport {
             : last.message();
     findings.add(
         new DriftFinding(
-            node.name(), spec.name(), state, last.at(), message, remedy(state, node, spec)));
+            node.name(),
+            spec.name(),
+            state,
+            last.at(),
+            message,
+            Remedies.ofDrift(state, context.name(), spec.name(), node.name())));
   }
 
   private static String whyOverdue(NodeContext node, PackageSpec spec) {
@@ -111,21 +116,6 @@ public final class DriftReport {
       changesAt = limit;
     }
     return !limit.isAfter(context.now());
-  }
-
-  private String remedy(DriftFinding.State state, NodeContext node, PackageSpec spec) {
-    return switch (state) {
-      case CLEAN, NOT_CHECKED, REPAIRING -> "";
-      case UNKNOWN -> "fix the cause, then run " + verify(node);
-      case DRIFTED -> "set recheck.onDrift to Repair, or correct the host and run " + verify(node);
-      case REPAIRS_EXHAUSTED ->
-          "%d repairs did not last; stop what changes the host, then run `kubectl nodewright package rerun %s --nodewright %s --node %s`"
-              .formatted(Repairs.LIMIT, spec.name(), context.name(), node.name());
-    };
-  }
-
-  private String verify(NodeContext node) {
-    return "`kubectl nodewright verify %s --node %s`".formatted(context.name(), node.name());
   }
 
   /// Sets the `Drifted` condition. Its message has no timestamps, so that a recheck with the same

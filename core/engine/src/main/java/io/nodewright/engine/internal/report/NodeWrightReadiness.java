@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutStep;
 import io.nodewright.engine.status.Conditions;
@@ -82,7 +83,7 @@ final class NodeWrightReadiness {
       String stopped,
       String held,
       List<Verdict> lasting) {
-    if (status == Status.COMPLETE || context.suspended()) {
+    if (status == Status.COMPLETE || !context.allows(Activity.GIVE_UP)) {
       return Optional.empty();
     }
     Optional<String> problem = specProblem();

@@ -4,7 +4,6 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.internal.admission.BudgetMessages;
-import io.nodewright.engine.internal.admission.StoppedCompartmentsBackup;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.PlannedNode;
@@ -15,6 +14,7 @@ import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Severity;
@@ -40,7 +40,7 @@ public final class StatusActions {
 
   /// Adds one event for each stage that starts in this reconcile, listing its nodes. Returns the
   /// message for the `ApplyPackage` condition.
-  Optional<String> applied(List<PlannedNode> planned) {
+  public Optional<String> applied(List<PlannedNode> planned) {
     SortedMap<String, List<String>> steps = new TreeMap<>();
     Optional<String> latest = Optional.empty();
     for (PlannedNode each : planned) {
@@ -67,36 +67,19 @@ public final class StatusActions {
     return latest;
   }
 
-  public void publish(PublishedStatus status, BatchReport rollout, ConfigDelivery configDelivery) {
-    String version = context.settings().operatorVersion();
-    if (!context.view().operatorVersion().equals(version)) {
-      // Annotating the NodeWright changes its resourceVersion, so the status write must wait.
-      own.addFirst(new Action.StampVersion(context.view(), version));
-      return;
+  /// Adds the events that describe a status write.
+  public void events(
+      StatusChange change, Status status, BatchReport rollout, ConfigDelivery configDelivery) {
+    own.addAll(new OncePerGenerationEvents(context, scope, configDelivery).events());
+    if (change.firstNodes()) {
+      own.addAll(new OwnedConfigMaps(context, scope).firstNodeEvents());
     }
-    Optional<Action> stops = StoppedCompartmentsBackup.update(context.view(), status);
-    if (stops.isPresent()) {
-      own.addFirst(stops.get()); // back up a stop before the status reports it
-      return;
-    }
-    StatusChange change = new StatusChange(context.view().status(), status);
-    if (change.any()) {
-      own.addFirst(
-          new Action.WriteStatus(
-              context.view(), status, change.urgent(context.settings().reapplyOnReboot())));
-      own.addAll(new OncePerGenerationEvents(context, scope, configDelivery).events());
-      if (change.firstNodes()) {
-        own.addAll(new OwnedConfigMaps(context, scope).firstNodeEvents());
-      }
-      own.addAll(change.drainWarnings().stream().map(this::drainWarnings).toList());
-      change
-          .transitionNote()
-          .ifPresent(
-              note ->
-                  own.add(context.event(EventType.STATUS_CHANGED, status.status().word(), note)));
-      own.addAll(rollout.events());
-      warn(change);
-    }
+    own.addAll(change.drainWarnings().stream().map(this::drainWarnings).toList());
+    change
+        .transitionNote()
+        .ifPresent(note -> own.add(context.event(EventType.STATUS_CHANGED, status.word(), note)));
+    own.addAll(rollout.events());
+    warn(change);
   }
 
   /// The event for a condition that has just begun to report blocked drains.

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// The difference between the stored status and the new one.
-record StatusChange(PublishedStatus before, PublishedStatus after) {
+public record StatusChange(PublishedStatus before, PublishedStatus after) {
 
-  boolean any() {
+  public boolean any() {
     return !after.equals(before);
   }
 
   /// Whether to write this change at once, because work or an alert depends on it.
-  boolean urgent(boolean reapplyOnReboot) {
+  public boolean urgent(boolean reapplyOnReboot) {
     return !before.present()
         || before.status() != after.status()
         || before.observedGeneration() != after.observedGeneration()

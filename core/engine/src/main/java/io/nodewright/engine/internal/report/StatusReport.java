@@ -1,9 +1,7 @@
 package io.nodewright.engine.internal.report;
 
-import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.BudgetMessages;
-import io.nodewright.engine.internal.control.AttemptLogUpdate;
 import io.nodewright.engine.internal.control.RolloutControl;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -13,7 +11,7 @@ import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
-import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
@@ -65,88 +63,35 @@ public final class StatusReport {
     this.drift = drift;
   }
 
-  /// Derives the status and adds the writes and events that publish it to `actions`.
+  /// What the reconcile has decided about the rollout as a whole.
+  public record Outcome(
+      NodeTotals nodes,
+      Membership membership,
+      SortedMap<String, CompartmentStatus> compartments,
+      RolloutControl control) {}
+
+  /// Derives the status.
   ///
   /// @param lasting the waits that have lasted too long to go unreported
-  public PublishedStatus publish(
-      List<Verdict> verdicts,
-      List<Verdict> lasting,
-      AttemptLogUpdate attempts,
-      List<Action> actions) {
-    StatusActions writes = new StatusActions(scope, actions);
-    NodeTotals nodes = totals();
-    Membership membership =
-        rollout.membership(nodes.settled() && !context.view().paused() && !context.policyMissing());
-    BatchReport batches = new BatchReport(context, rollout);
-    SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
+  /// @param applied the message of the `ApplyPackage` condition, if a stage starts
+  public PublishedStatus derive(
+      Outcome outcome, List<Verdict> verdicts, List<Verdict> lasting, Optional<String> applied) {
+    NodeTotals nodes = outcome.nodes();
+    Status rollUp = status(nodes.found(), nodes.complete().size() == plans.size());
     List<WaitSummary> waits =
         HeldNodes.of(context.view().status()).summarize(verdicts, lasting, context.now());
-    RolloutControl control = new RolloutControl(scope, attempts, compartments);
-    StatusParts derived =
+    return assemble(
         new StatusParts(
-            nodes.rollUp() == Status.COMPLETE ? control.outcome() : nodes.rollUp(),
+            rollUp == Status.COMPLETE ? outcome.control().outcome() : rollUp,
             nodes,
-            membership,
-            compartments,
+            outcome.membership(),
+            outcome.compartments(),
             waits,
             lasting,
-            new RolloutReport(context, control, waits));
-    PublishedStatus status =
-        assemble(
-            derived, batches.stopped(compartments, plans), writes.applied(planned.individual()));
-    PublishedStatus stored = StatusTruncation.apply(context, status);
-    List<Action> rollback = control.rollbackActions();
-    if (rollback.isEmpty()) {
-      writes.publish(stored, batches, configDelivery);
-    } else {
-      actions.addAll(0, rollback); // this changes the resourceVersion, so the status must wait
-    }
-    // Once a rollback is stored, a stop in the backup must be the rollback's own.
-    boolean stopsFirst = !actions.isEmpty() && actions.getFirst() instanceof Action.RecordStops;
-    actions.addAll(
-        stopsFirst ? 1 : 0, control.revisionActions(nodes.complete().size(), nodes.blocked()));
-    return status.withConditions(stored.conditions());
+            new RolloutReport(context, outcome.control(), waits)),
+        new BatchReport(context, rollout).stopped(outcome.compartments(), plans),
+        applied);
   }
-
-  private NodeTotals totals() {
-    ByName.Builder<Status> statusOf = new ByName.Builder<>(plans);
-    ByName.Builder<NodeState.Known> stateOf = new ByName.Builder<>(plans);
-    List<String> complete = new ArrayList<>(plans.size());
-    EnumSet<Status> found = EnumSet.noneOf(Status.class);
-    int inProgress = 0;
-    int blocked = 0;
-    boolean settled = true;
-    for (int position = 0; position < plans.size(); position++) {
-      String name = plans.name(position);
-      NodePlan plan = plans.value(position);
-      Status status = plan.status();
-      statusOf.add(name, status);
-      found.add(status);
-      inProgress += status == Status.IN_PROGRESS || status == Status.ERRORING ? 1 : 0;
-      if (plan.published() instanceof NodeState.Known known && !known.entries().isEmpty()) {
-        stateOf.add(name, known);
-      }
-      settled &= plan.settled();
-      if (plan.complete()) {
-        complete.add(name);
-      } else if (status == Status.BLOCKED) {
-        blocked++;
-      }
-    }
-
-    Status rollUp = status(found, complete.size() == plans.size());
-    return new NodeTotals(
-        rollUp, statusOf.build(), stateOf.build(), complete, inProgress, blocked, settled);
-  }
-
-  private record NodeTotals(
-      Status rollUp,
-      ByName<Status> statuses,
-      ByName<NodeState.Known> states,
-      List<String> complete,
-      int inProgress,
-      int blocked,
-      boolean settled) {}
 
   private record StatusParts(
       Status rollUp,
@@ -187,7 +132,9 @@ public final class StatusReport {
     String held = HeldNodes.setCondition(conditions, derived.waits());
     Optional<NodeWrightReadiness.Stall> stall =
         readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held, derived.lasting());
-    if (stall.isEmpty() && !context.suspended() && derived.revision().standsStill(rollout.step())) {
+    if (stall.isEmpty()
+        && context.allows(Activity.GIVE_UP)
+        && derived.revision().standsStill(rollout.step())) {
       stall = Optional.of(new NodeWrightReadiness.Stall(RolloutStatus.STOPPED, stopped));
     }
     readiness.addTo(conditions, stall);

@@ -7,11 +7,11 @@ import io.nodewright.engine.status.StatusLimit;
 import java.util.stream.Stream;
 
 /// Shrinks the status to fit the [StatusLimit], and adds a condition that says what was omitted.
-final class StatusTruncation {
+public final class StatusTruncation {
 
   private StatusTruncation() {}
 
-  static PublishedStatus apply(ReconcileContext context, PublishedStatus full) {
+  public static PublishedStatus apply(ReconcileContext context, PublishedStatus full) {
     StatusLimit.Bounded bounded = StatusLimit.DEFAULT.apply(full);
     if (bounded.omitted().isEmpty()) {
       return full;

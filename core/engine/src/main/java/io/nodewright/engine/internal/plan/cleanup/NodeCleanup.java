@@ -21,6 +21,7 @@ import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
 import io.nodewright.engine.internal.plan.stage.JobResultRecorder;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -115,7 +116,7 @@ public final class NodeCleanup {
   /// Deletes suspended Jobs that need a drained node, because a deselected node is never drained.
   /// Their stages start again if the node is selected again.
   private void deleteUnresumableJobs(NodeContext node, NodePlanBuilder work) {
-    if (context.view().paused() || context.view().disabled()) {
+    if (!context.allows(Activity.RESUME)) {
       return;
     }
     JobResumption resumption = new JobResumption(node);

@@ -1,13 +1,15 @@
 package io.nodewright.engine.internal.plan.config;
 
-import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.configgate.ConfigBounds;
 import io.nodewright.engine.configgate.ConfigDifference;
+import io.nodewright.engine.internal.facts.NodeWrightHolds;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Texts;
@@ -56,7 +58,10 @@ public final class ConfigDelivery {
         && context
             .configMap(spec.ref())
             .map(stored -> ConfigDifference.keys(stored.data(), spec.configMap()))
-            .filter(keys -> !keys.isEmpty() && keys.stream().allMatch(key -> key.startsWith(Stage.UNINSTALL.word())))
+            .filter(
+                keys ->
+                    !keys.isEmpty()
+                        && keys.stream().allMatch(key -> key.startsWith(Stage.UNINSTALL.word())))
             .isPresent();
   }
 
@@ -64,22 +69,16 @@ public final class ConfigDelivery {
     if (context.view().deleting() && !fixesUninstall(spec)) {
       return Optional.of(new ConfigStep.Held("the NodeWright is being deleted", ""));
     }
-    if (context.view().paused()) {
-      return Optional.of(
-          new ConfigStep.Held(
-              "the NodeWright is paused",
-              "run `kubectl nodewright resume " + context.name() + "`"));
-    }
-    if (context.view().disabled()) {
-      return Optional.of(
-          new ConfigStep.Held(
-              "the NodeWright is disabled",
-              "run `kubectl nodewright enable " + context.name() + "`"));
-    }
     return context
-        .specProblem()
-        .or(() -> ConfigBounds.problem(spec.configMap()))
-        .map(problem -> new ConfigStep.Held(problem, "correct the spec"));
+        .forbids(Activity.DELIVER)
+        .<ConfigStep>map(
+            hold ->
+                new ConfigStep.Held(
+                    NodeWrightHolds.cause(hold, context), NodeWrightHolds.remedy(hold, context)))
+        .or(
+            () ->
+                ConfigBounds.problem(spec.configMap())
+                    .map(problem -> new ConfigStep.Held(problem, "correct the spec")));
   }
 
   /// Whether to apply a `configMap` edit before the previous one has reached every node. True

@@ -22,7 +22,13 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Takes the next step towards a drained node: cordon, wait for protected pods, evict.
+/// Takes the next step towards a drained node. A node is not draining if, in this order:
+///
+/// 1. none of its packages can run a stage that needs a drain (`DrainReadiness.needed`);
+/// 2. it has a hold, such as a pause, a full batch or a closed window (`AdmissionChecks` lists
+///    them, and `Activity` says what else each forbids);
+/// 3. an inspection's answer is too old to cordon it for; or
+/// 4. it waits at one of the steps in [#step], which precede the first eviction.
 public final class DrainPlanner {
 
   private final NodeContext node;
@@ -37,25 +43,28 @@ public final class DrainPlanner {
 
   /// Plans the next step.
   ///
-  /// @param held whether the node is on hold. If so, nothing is evicted, the cordon stays, and the
-  ///   drain's timeout is reset.
+  /// @param held whether the node has a hold or an expired answer. If so, nothing is evicted, the
+  ///   cordon stays, and the drain's timeout is reset.
   public static void run(NodeContext node, NodePlanBuilder work, boolean held) {
-    DrainPlanner quiet = new DrainPlanner(node, work);
+    DrainPlanner planner = new DrainPlanner(node, work);
     if (!node.drain().needed()) {
-      quiet.removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+      planner.removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
     } else if (held) {
-      quiet.removeKeys(NodeEdit.Key.DRAIN_START);
+      planner.removeKeys(NodeEdit.Key.DRAIN_START);
     } else {
-      quiet.step();
+      planner.step();
     }
   }
 
   private void step() {
     switch (node.drain().step()) {
       case QuietStep.Cordons(CordonStep cordon) -> cordon(cordon);
-      case QuietStep.Unseen _ -> {}
+      case QuietStep.Unseen _ -> {} // its pods have not been listed yet
+      // The labels of whileDisrupted are not stored yet, or their drainDelay has not passed.
       case QuietStep.AwaitsLabels _, QuietStep.Delayed _ -> removeKeys(NodeEdit.Key.DRAIN_START);
+      // The operator itself runs on the node.
       case QuietStep.AwaitsFallbackReplica _ -> startFallback();
+      // Pods that match podNonInterruptLabels are still running.
       case QuietStep.Held(var by) -> {
         removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
         emitHeld(by);

@@ -19,6 +19,7 @@ import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -67,7 +68,7 @@ public final class InspectionPlanner {
     List<PendingInspection> pending = PendingInspections.all(node);
     List<JobFacts> obsolete = new ArrayList<>(node.ownInspections());
     for (PendingInspection each :
-        node.context().view().paused() ? List.<PendingInspection>of() : pending) {
+        node.allows(Activity.RUN) ? pending : List.<PendingInspection>of()) {
       if (startedBefore(each)) {
         work.remember(RetriedJob.id(each.key()), each.id());
       }

@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.interrupt.InterruptEvidence;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Evidence;
@@ -17,7 +18,6 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
-import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
@@ -149,7 +149,7 @@ public final class PackageWaitReporter {
             .filter(job -> job.covers().contains(record.ref()))
             .findFirst();
     if (covering.filter(JobFacts::deleting).isPresent()) {
-      waitsForDeletion(spec, covering.get());
+      report(spec, untilGone(covering.get()));
     } else if (covering.isEmpty()) {
       report(spec, Reason.WAITS_FOR_INTERRUPT, "waiting for its interrupt");
     } else if (record.state() == StageState.ERRORING
@@ -194,7 +194,7 @@ public final class PackageWaitReporter {
       return;
     }
     String word = interruptType(job);
-    if (record.state() == StageState.ERRORING && endedByItsReboot(record, job)) {
+    if (endedByItsReboot(record, job, node.context().now())) {
       report(
           spec,
           Reason.RUNNING,
@@ -214,10 +214,11 @@ public final class PackageWaitReporter {
   }
 
   /// Whether the error may be just the reboot killing the Job's first attempt, which is normal.
-  private boolean endedByItsReboot(PackageRecord record, JobFacts job) {
-    return job.run().reboots()
+  public static boolean endedByItsReboot(PackageRecord record, JobFacts job, Instant now) {
+    return record.state() == StageState.ERRORING
+        && job.run().reboots()
         && record.restarts() == 0
-        && !Evidence.of(job, node.context().now()).stuck();
+        && !Evidence.of(job, now).stuck();
   }
 
   /// The message for a failing interrupt. If the pod cannot start, it says why instead of showing
@@ -235,8 +236,7 @@ public final class PackageWaitReporter {
   /// Reports a Job that is still suspended after a pause, because it waits for a drain or for
   /// another Job. Returns whether it did.
   private boolean resumesLater(PackageSpec spec, JobFacts job) {
-    NodeWrightView view = node.context().view();
-    if (!job.suspended() || view.paused() || view.disabled()) {
+    if (!job.suspended() || !node.allows(Activity.RESUME)) {
       return false;
     }
     JobResumption resumption = new JobResumption(node);
@@ -245,20 +245,19 @@ public final class PackageWaitReporter {
       return true;
     }
     Optional<JobFacts> other = resumption.conflictingJob(job);
-    if (other.isEmpty()) {
-      return false;
-    }
-    return report(
-        spec,
-        new BlockingJob(other.get())
-            .waitReason("", Reason.WAITS_FOR_INTERRUPT, "suspended; resumes once %s has ended"));
+    other
+        .map(BlockingJob::new)
+        .map(
+            by ->
+                by.waitReason(
+                    "", Reason.WAITS_FOR_INTERRUPT, "suspended; resumes once %s has ended"))
+        .ifPresent(wait -> report(spec, wait));
+    return other.isPresent();
   }
 
-  public boolean waitsForDeletion(PackageSpec spec, JobFacts job) {
-    return report(
-        spec,
-        new BlockingJob(job)
-            .waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s is gone"));
+  public static Verdict untilGone(JobFacts job) {
+    return new BlockingJob(job)
+        .waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s is gone");
   }
 
   /// The wait reason for a Job that is being created. After a rejected create, the rejection
@@ -279,19 +278,16 @@ public final class PackageWaitReporter {
     return String.join(", ", refs.stream().map(PackageRef::shown).toList());
   }
 
-  /// Records the package's wait reason. Always returns true, for use in `waits && report(...)`.
-  public boolean report(
-      PackageSpec spec, Reason reason, String message, Since since, String remedy) {
+  public void report(PackageSpec spec, Reason reason, String message, Since since, String remedy) {
     work.report(spec.name(), reason, message, since, remedy);
-    return true;
   }
 
-  public boolean report(PackageSpec spec, Reason reason, String message) {
-    return report(spec, reason, message, new Since.Unknown(), "");
+  public void report(PackageSpec spec, Reason reason, String message) {
+    report(spec, reason, message, new Since.Unknown(), "");
   }
 
-  public boolean report(PackageSpec spec, Verdict wait) {
-    return report(spec, wait.reason(), wait.message(), wait.since(), wait.remedy());
+  public void report(PackageSpec spec, Verdict wait) {
+    report(spec, wait.reason(), wait.message(), wait.since(), wait.remedy());
   }
 
   public static String interruptType(JobFacts job) {

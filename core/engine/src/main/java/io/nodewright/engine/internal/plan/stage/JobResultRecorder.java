@@ -7,6 +7,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptResultRecorder;
 import io.nodewright.engine.internal.plan.job.ForeignTtl;
 import io.nodewright.engine.internal.plan.job.LastError;
+import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.InterruptResult;
@@ -22,6 +23,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +140,7 @@ public final class JobResultRecorder {
 
   private void apply(JobFacts job, JobResult result, Evidence evidence) {
     Map<PackageRef, PackageRecord> before = node.entries();
-    result.put().values().forEach(record -> emit(before.get(record.ref()), record));
+    result.put().values().forEach(record -> emit(job, result, before.get(record.ref()), record));
     work.put(result.put());
     result.remove().forEach(work::remove);
     if (result.changesRecord()) {
@@ -149,8 +151,16 @@ public final class JobResultRecorder {
     }
   }
 
-  private void emit(@Nullable PackageRecord before, PackageRecord after) {
-    if (before == null || before.state() != after.state()) {
+  /// A healthy reboot ends its own container, so that error is reported only if another follows.
+  private void emit(
+      JobFacts job, JobResult result, @Nullable PackageRecord before, PackageRecord after) {
+    Instant now = node.context().now();
+    if (!result.failedPermanently() && PackageWaitReporter.endedByItsReboot(after, job, now)) {
+      return;
+    }
+    if (before == null
+        || before.state() != after.state()
+        || PackageWaitReporter.endedByItsReboot(before, job, now)) {
       work.emit(
           EventType.PACKAGE_STATE_CHANGED,
           after.stage(),

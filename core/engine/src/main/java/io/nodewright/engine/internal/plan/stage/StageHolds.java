@@ -4,7 +4,9 @@ import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RejectedRequests;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
@@ -19,7 +21,6 @@ import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -28,13 +29,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Checks whether one package's next stage may start, and records the wait reason if not.
+/// Finds why one package's next stage may not start.
 final class StageHolds {
 
   private final NodeContext node;
   private final NodePlanBuilder work;
   private final ConfigDelivery configDelivery;
-  private final PackageWaitReporter waits;
   private final Optional<Verdict> hold;
   private final InterruptStarter interrupts;
   private final SortedSet<PackageRef> drainHeld = new TreeSet<>();
@@ -46,13 +46,11 @@ final class StageHolds {
       NodeContext node,
       NodePlanBuilder work,
       ConfigDelivery configDelivery,
-      PackageWaitReporter waits,
       Optional<Verdict> hold,
       InterruptStarter interrupts) {
     this.node = node;
     this.work = work;
     this.configDelivery = configDelivery;
-    this.waits = waits;
     this.hold = hold;
     this.interrupts = interrupts;
   }
@@ -62,185 +60,187 @@ final class StageHolds {
     turnTaken = true;
   }
 
-  /// Whether the stage must wait. If so, the wait reason is recorded.
-  boolean held(PackageSpec spec, PackageRecord record) {
-    if (nodeHeld(spec)) {
-      return true;
-    }
-    if (StageHandover.awaitsWrite(node, work, spec, record.stage())) {
-      turnTaken = true;
-      return waits.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
-    }
-    return heldByConfig(spec)
-        || heldByPackages(spec, record)
-        || heldBySize(spec, record)
-        || heldByInterrupt(spec)
-        || takesTurn(heldByInspection(spec, record))
-        || heldByDrain(spec, record)
-        || takesTurn(heldByObjects(spec, record))
-        || heldBySerial(spec);
+  /// Why the stage must wait; empty if it may start.
+  Optional<Verdict> firstWait(PackageSpec spec, PackageRecord record) {
+    return hold.or(() -> takesTurn(forResult(spec, record)))
+        .or(() -> takesTurn(forConfig(spec)))
+        .or(() -> forPackages(spec, record))
+        .or(() -> forSize(record))
+        .or(this::forInterrupt)
+        .or(() -> takesTurn(forInspection(spec, record)))
+        .or(() -> forDrain(spec, record))
+        .or(() -> takesTurn(forObjects(spec, record)))
+        .or(() -> forSerial(spec));
   }
 
-  boolean nodeHeld(PackageSpec spec) {
-    return hold.isPresent() && waits.report(spec, hold.get());
+  /// Why a package that owes an interrupt is not ready for it; empty if it is.
+  Optional<Verdict> beforeInterrupt(PackageSpec spec, PackageRecord record) {
+    return hold.or(() -> forPackages(spec, record)).or(() -> forInspection(spec, record));
+  }
+
+  Optional<Verdict> ofNode() {
+    return hold;
+  }
+
+  /// A package with such a wait counts as the one that `serial` allows to run, so that no later
+  /// package starts in this reconcile.
+  private Optional<Verdict> takesTurn(Optional<Verdict> wait) {
+    turnTaken |= wait.isPresent();
+    return wait;
+  }
+
+  private Optional<Verdict> forResult(PackageSpec spec, PackageRecord record) {
+    return when(
+        StageHandover.awaitsWrite(node, work, spec, record.stage()),
+        Reason.WAITS_FOR_WRITE,
+        "recording the last stage's result");
   }
 
   /// Holds a stage that would run with ConfigMap data that is about to be replaced.
-  private boolean heldByConfig(PackageSpec spec) {
-    return configDelivery.aboutToChange(spec)
-        && takesTurn(
-            waits.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
+  private Optional<Verdict> forConfig(PackageSpec spec) {
+    return when(
+        configDelivery.aboutToChange(spec),
+        Reason.CONFIG_CHANGE_OPENING,
+        "applying a configMap change");
   }
 
-  /// Returns `waitsForObjects`. If it is true, the package counts as the one that `serial` allows
-  /// to run, so that no later package starts in this reconcile.
-  private boolean takesTurn(boolean waitsForObjects) {
-    turnTaken |= waitsForObjects;
-    return waitsForObjects;
-  }
-
-  boolean heldByPackages(PackageSpec spec, PackageRecord record) {
+  private Optional<Verdict> forPackages(PackageSpec spec, PackageRecord record) {
     ReconcileContext context = node.context();
+    boolean deleting = context.view().deleting();
     if (record.stage().isUninstall()) {
-      List<PackageRef> dependents =
-          DependencyGraph.dependentsToGoFirst(
-              spec, node.packages(), work.entries(), context.view().deleting());
-      return !dependents.isEmpty()
-          && waits.report(
-              spec,
-              Reason.WAITS_FOR_DEPENDENCY,
-              "waiting until " + PackageWaitReporter.shown(dependents) + " is uninstalled");
+      return forDependencies(
+          DependencyGraph.dependentsToGoFirst(spec, node.packages(), work.entries(), deleting),
+          "waiting until ",
+          " is uninstalled");
     }
-    if (context.view().deleting()) {
-      return !PackageProgress.mustEnd(work.entries(), record, context.uninstalls(spec))
-          && waits.report(spec, Reason.BEING_DELETED, "the NodeWright is being deleted");
+    if (deleting) {
+      return when(
+          !PackageProgress.mustEnd(work.entries(), record, context.uninstalls(spec)),
+          Reason.BEING_DELETED,
+          "the NodeWright is being deleted");
     }
     if (context.graph().cyclic().contains(spec.name())) {
-      return waits.report(
-          spec,
-          Reason.SPEC_UNUSABLE,
-          "depends on itself",
-          new Since.Unknown(),
-          "remove one dependsOn entry of the cycle");
+      return waitFor(
+          Reason.SPEC_UNUSABLE, "depends on itself", "remove one dependsOn entry of the cycle");
     }
-    Optional<Verdict> broken = DependencyWait.of(context, spec);
-    if (broken.isPresent()) {
-      return waits.report(spec, broken.get());
-    }
-    List<PackageRef> waiting =
-        DependencyGraph.notDone(
-            spec, node.packages(), work.entries(), node.changedKeys(), context.view().deleting());
-    return !waiting.isEmpty()
-        && waits.report(
-            spec,
-            Reason.WAITS_FOR_DEPENDENCY,
-            "waiting for " + PackageWaitReporter.shown(waiting) + " on this node");
+    return DependencyWait.of(context, spec)
+        .or(
+            () ->
+                forDependencies(
+                    DependencyGraph.notDone(
+                        spec, node.packages(), work.entries(), node.changedKeys(), false),
+                    "waiting for ",
+                    " on this node"));
+  }
+
+  private Optional<Verdict> forDependencies(
+      List<PackageRef> packages, String prefix, String suffix) {
+    return packages.isEmpty()
+        ? Optional.empty()
+        : waitFor(
+            Reason.WAITS_FOR_DEPENDENCY, prefix + PackageWaitReporter.shown(packages) + suffix, "");
   }
 
   /// A package does not start if its record would not fit in the node's annotations.
-  private boolean heldBySize(PackageSpec spec, PackageRecord record) {
+  private Optional<Verdict> forSize(PackageRecord record) {
     boolean fresh = !work.entries().containsKey(record.ref());
     int excess = fresh ? NodeAnnotationSizeLimit.excess(node, work.entries(), record) : 0;
-    return excess > 0
-        && waits.report(
-            spec,
+    return excess <= 0
+        ? Optional.empty()
+        : waitFor(
             Reason.RECORD_TOO_LARGE,
             "the node's state annotations would be %d characters too large".formatted(excess),
-            new Since.Unknown(),
             NodeAnnotationSizeLimit.REMEDY);
   }
 
   /// No stage starts while any NodeWright's interrupt runs on the node, or while this NodeWright is
   /// about to start one.
-  private boolean heldByInterrupt(PackageSpec spec) {
-    for (JobFacts job : node.activeJobs()) {
-      if (job.key().stage().isInterrupt()) {
-        return waits.report(
-            spec,
-            new BlockingJob(job)
-                .waitReason(
-                    "", Reason.WAITS_FOR_INTERRUPT, "waiting until interrupt %s has ended"));
-      }
-    }
-    return interrupts.nodeClaimed()
-        && waits.report(
-            spec,
-            Reason.WAITS_FOR_INTERRUPT,
-            "waiting for an interrupt that is ready on this node");
+  private Optional<Verdict> forInterrupt() {
+    return node.activeJobs().stream()
+        .filter(job -> job.key().stage().isInterrupt())
+        .findFirst()
+        .map(
+            job ->
+                new BlockingJob(job)
+                    .waitReason(
+                        "", Reason.WAITS_FOR_INTERRUPT, "waiting until interrupt %s has ended"))
+        .or(
+            () ->
+                when(
+                    interrupts.nodeClaimed(),
+                    Reason.WAITS_FOR_INTERRUPT,
+                    "waiting for an interrupt that is ready on this node"));
   }
 
   /// A stage waits for the package's `needs-interrupt` answer, and for running inspections whose
   /// results it could invalidate.
-  boolean heldByInspection(PackageSpec spec, PackageRecord record) {
+  private Optional<Verdict> forInspection(PackageSpec spec, PackageRecord record) {
     if (new InterruptNeed(node, spec, record).question().isPresent()) {
-      if (node.drain().awaitsRoom()) {
-        waits.notDrained(spec);
-        return true;
-      }
-      return heldByConfigMap(spec)
-          || waits.report(
-              spec, Reason.INSPECTING, "asking the package whether this node needs its interrupt");
+      return node.drain().awaitsRoom()
+          ? Optional.of(DrainWait.of(node, spec.name()))
+          : forConfigMap(spec)
+              .or(
+                  () ->
+                      waitFor(
+                          Reason.INSPECTING,
+                          "asking the package whether this node needs its interrupt",
+                          ""));
     }
-    for (JobFacts job : node.jobs()) {
-      JobKey key = job.key();
-      boolean own =
-          key.nodeWright().equals(node.context().name())
-              && (key.ref().name().equals(spec.name()) || node.context().view().spec().serial());
-      if (key.inspects()
-          && (own
-              ? job.unfinished() || !job.deleting()
-              : job.active() && key.inspection() == Inspection.RECHECK)) {
-        return waits.report(
-            spec,
-            new BlockingJob(job).waitReason("", Reason.INSPECTING, "waiting until %s has ended"));
-      }
-    }
-    return false;
+    return node.jobs().stream()
+        .filter(job -> job.key().inspects() && invalidatedBy(spec, job))
+        .findFirst()
+        .map(
+            job ->
+                new BlockingJob(job)
+                    .waitReason("", Reason.INSPECTING, "waiting until %s has ended"));
   }
 
-  /// Whether the drain was the first check in [#held] that made the stage wait.
+  private boolean invalidatedBy(PackageSpec spec, JobFacts inspection) {
+    JobKey key = inspection.key();
+    boolean own =
+        key.nodeWright().equals(node.context().name())
+            && (key.ref().name().equals(spec.name()) || node.context().view().spec().serial());
+    return own
+        ? inspection.unfinished() || !inspection.deleting()
+        : inspection.active() && key.inspection() == Inspection.RECHECK;
+  }
+
+  /// Whether the drain was the first wait that [#firstWait] found.
   boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
     return drainHeld.contains(spec.ref()) && !work.hasUnstoredResult(record.ref());
   }
 
-  private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
+  private Optional<Verdict> forDrain(PackageSpec spec, PackageRecord record) {
     if (!new InterruptNeed(node, spec, record).needsDrain() || node.drain().ready()) {
-      return false;
+      return Optional.empty();
     }
     drainHeld.add(spec.ref());
-    waits.notDrained(spec);
-    return true;
+    return Optional.of(DrainWait.of(node, spec.name()));
   }
 
-  private boolean heldByObjects(PackageSpec spec, PackageRecord record) {
-    for (JobFacts job : node.ownJobs()) {
-      if (conflicts(job, spec, record)) {
-        return waits.waitsForDeletion(spec, job);
-      }
-    }
-    if (heldByConfigMap(spec)) {
-      return true;
-    }
+  private Optional<Verdict> forObjects(PackageSpec spec, PackageRecord record) {
     JobKey key = new JobKey(node.context().name(), spec.ref(), record.stage(), node.name());
-    Refusal refusal = node.context().snapshot().refusals().get(key);
-    if (refusal != null && refusal.retryAt().isAfter(node.context().now())) {
-      return waits.report(spec, waits.rejected(refusal));
-    }
-    return new JobBackOff(node, work)
-        .delay(key)
-        .map(wait -> waits.report(spec, wait))
-        .orElse(false);
+    return node.ownJobs().stream()
+        .filter(job -> conflicts(job, spec, record))
+        .findFirst()
+        .map(PackageWaitReporter::untilGone)
+        .or(() -> forConfigMap(spec))
+        .or(
+            () ->
+                Optional.ofNullable(node.context().snapshot().refusals().get(key))
+                    .filter(refusal -> refusal.retryAt().isAfter(node.context().now()))
+                    .map(refusal -> RejectedRequests.waitReason(node, refusal)))
+        .or(() -> new JobBackOff(node, work).delay(key));
   }
 
-  private boolean heldByConfigMap(PackageSpec spec) {
-    if (node.context().configMap(spec.ref()).isEmpty()) {
-      Optional<Refusal> rejected = node.context().configMapRefusal(spec.ref());
-      if (rejected.isPresent()) {
-        return waits.report(spec, waits.rejected(rejected.get()));
-      }
-      return waits.report(spec, Reason.WAITS_FOR_CONFIG_MAP, "waiting for its ConfigMap");
+  private Optional<Verdict> forConfigMap(PackageSpec spec) {
+    if (node.context().configMap(spec.ref()).isPresent()) {
+      return Optional.empty();
     }
-    return false;
+    return node.context()
+        .configMapRefusal(spec.ref())
+        .map(refusal -> RejectedRequests.waitReason(node, refusal))
+        .or(() -> waitFor(Reason.WAITS_FOR_CONFIG_MAP, "waiting for its ConfigMap", ""));
   }
 
   private boolean conflicts(JobFacts job, PackageSpec spec, PackageRecord record) {
@@ -266,16 +266,21 @@ final class StageHolds {
     return job.key().ref().equals(record.ref()) && job.key().stage() == record.stage();
   }
 
-  private boolean heldBySerial(PackageSpec spec) {
-    if (!node.context().view().spec().serial()) {
-      return false;
-    }
-    boolean otherInProgress =
-        turnTaken
-            || node.ownJobs().stream()
-                .anyMatch(job -> job.unfinished() && !job.key().ref().equals(spec.ref()));
-    return otherInProgress
-        && waits.report(
-            spec, Reason.WAITS_FOR_SERIAL_TURN, "serial: another package is running on this node");
+  private Optional<Verdict> forSerial(PackageSpec spec) {
+    return when(
+        node.context().view().spec().serial()
+            && (turnTaken
+                || node.ownJobs().stream()
+                    .anyMatch(job -> job.unfinished() && !job.key().ref().equals(spec.ref()))),
+        Reason.WAITS_FOR_SERIAL_TURN,
+        "serial: another package is running on this node");
+  }
+
+  private Optional<Verdict> when(boolean waits, Reason reason, String message) {
+    return waits ? waitFor(reason, message, "") : Optional.empty();
+  }
+
+  private Optional<Verdict> waitFor(Reason reason, String message, String remedy) {
+    return Optional.of(new Verdict(node.name(), "", reason, message, new Since.Unknown(), remedy));
   }
 }

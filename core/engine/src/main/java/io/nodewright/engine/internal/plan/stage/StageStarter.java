@@ -48,7 +48,7 @@ public final class StageStarter {
     this.work = work;
     this.waits = new PackageWaitReporter(node, work, shared.configDelivery());
     this.interrupts = new InterruptStarter(node, work, shared, waits, hold);
-    this.holds = new StageHolds(node, work, shared.configDelivery(), waits, hold, interrupts);
+    this.holds = new StageHolds(node, work, shared.configDelivery(), hold, interrupts);
     this.orders = shared.orders();
     this.attempts = shared.attempts();
   }
@@ -125,15 +125,19 @@ public final class StageStarter {
       case NextStage.Begin(PackageRecord record) -> begin(spec, record, failed);
       case NextStage.TimedOut(PackageRecord record) -> waits.timedOut(spec, record, failed);
       case NextStage.OwesInterrupt(PackageRecord record) -> {
-        if (!holds.nodeHeld(spec)
-            && !holds.heldByPackages(spec, record)
-            && !holds.heldByInspection(spec, record)) {
+        if (!reports(spec, holds.beforeInterrupt(spec, record))) {
           waits.atInterrupt(spec, record);
         }
       }
       case NextStage.Remove(PackageRecord record) -> remove(spec, record);
       case NextStage.Cancel(PackageRecord record) -> cancel(spec, record);
     }
+  }
+
+  /// Reports the wait, and returns whether there is one.
+  private boolean reports(PackageSpec spec, Optional<Verdict> wait) {
+    wait.ifPresent(found -> waits.report(spec, found));
+    return wait.isPresent();
   }
 
   /// Whether an uninstall has just switched the record to another version, so `spec` is outdated.
@@ -182,7 +186,7 @@ public final class StageStarter {
 
   /// Removes the record of a package whose uninstall has finished. Returns false if it must wait.
   private boolean remove(PackageSpec spec, PackageRecord record) {
-    if (holds.nodeHeld(spec) || work.hasUnstoredResult(record.ref())) {
+    if (reports(spec, holds.ofNode()) || work.hasUnstoredResult(record.ref())) {
       return false;
     }
     work.remove(record.ref());
@@ -192,7 +196,7 @@ public final class StageStarter {
 
   private void begin(PackageSpec spec, PackageRecord next, Optional<JobFacts> failed) {
     PackageRecord record = withHostState(spec, next);
-    if (holds.held(spec, record)) {
+    if (reports(spec, holds.firstWait(spec, record))) {
       enterUninstall(spec, record, failed);
       return;
     }
@@ -252,7 +256,7 @@ public final class StageStarter {
 
   /// Cancels an uninstall. Its Job is deleted before the record changes.
   private void cancel(PackageSpec spec, PackageRecord record) {
-    if (holds.nodeHeld(spec)) {
+    if (reports(spec, holds.ofNode())) {
       return;
     }
     Optional<JobFacts> job =
