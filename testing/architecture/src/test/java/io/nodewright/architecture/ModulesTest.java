@@ -30,7 +30,13 @@ class ModulesTest {
 
   @ArchTest
   static void packagesHaveNoCycles(JavaClasses all) {
-    slices().matching("io.nodewright.(*).(*)..").should().beFreeOfCycles().check(all);
+    // Each internal package of api and engine counts separately. LayersTest checks the engine's.
+    slices().matching("io.nodewright.(api).(**)").should().beFreeOfCycles().check(all);
+    slices()
+        .matching("io.nodewright.(*).(*)..")
+        .should()
+        .beFreeOfCycles()
+        .check(all.that(resideOutsideOfPackages("io.nodewright.api..", "io.nodewright.engine..")));
   }
 
   /// A module may use the modules of its own top-level folder and of the folders listed after it.

@@ -2,6 +2,7 @@ package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.api.node.CordonClaims;
 import io.nodewright.api.node.PatchOperation;
 import io.nodewright.cli.console.Failure;

@@ -1,5 +1,6 @@
 package io.nodewright.cli.cluster;
 
+import io.nodewright.api.internal.edit.NodeSummary;
 import java.util.function.Consumer;
 
 /// One page of a node list. Its nodes are parsed on demand.

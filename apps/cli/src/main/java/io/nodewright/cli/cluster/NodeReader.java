@@ -1,6 +1,7 @@
 package io.nodewright.cli.cluster;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.api.node.ScaleDownGuards;
 import java.util.SortedMap;
 import java.util.TreeMap;

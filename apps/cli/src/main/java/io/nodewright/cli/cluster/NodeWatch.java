@@ -1,5 +1,6 @@
 package io.nodewright.cli.cluster;
 
+import io.nodewright.api.internal.edit.NodeSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.SortedMap;

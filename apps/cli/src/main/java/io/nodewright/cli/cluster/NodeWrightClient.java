@@ -1,6 +1,7 @@
 package io.nodewright.cli.cluster;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.edit.Lookup;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.console.Failure;
@@ -90,16 +91,6 @@ public final class NodeWrightClient {
         }
       }
     }
-  }
-
-  /// The result of looking up a NodeWright by name.
-  public sealed interface Lookup {
-    record Found(NodeWrightView view) implements Lookup {}
-
-    record NotFound() implements Lookup {}
-
-    /// The request failed with the error message `why`.
-    record Unreadable(String why) implements Lookup {}
   }
 
   /// Reads a NodeWright.

@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.internal.edit.BatchReset;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.edit.BatchReset;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,11 +1,11 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.Lookup;
+import io.nodewright.api.internal.edit.NodeOrderEdit;
+import io.nodewright.api.internal.edit.NodeReset;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.NodeOrderEdit;
-import io.nodewright.cli.edit.NodeReset;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.ArrayList;
 import java.util.List;

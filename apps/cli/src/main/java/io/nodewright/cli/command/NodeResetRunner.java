@@ -1,11 +1,12 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.api.internal.edit.Lookup;
+import io.nodewright.api.internal.edit.NodeChange;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.UninstallGuard;
+import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.UninstallGuard;
 import java.util.List;
 
 /// Clears a NodeWright's state from nodes. Shared by `reset` and `node reset`.
@@ -25,7 +26,7 @@ final class NodeResetRunner {
 
   /// Validates the targets before anything is written, and returns warnings.
   List<String> check(List<NodeSummary> targets) {
-    List<String> warnings = guard.check(targets);
+    List<String> warnings = guard.check(targets, Failure::new);
     return switch (lookup) {
       case Lookup.Found _, Lookup.NotFound _ -> warnings;
       case Lookup.Unreadable(String why) ->

@@ -1,7 +1,7 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.NodeClient;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.NodeRows;

@@ -1,6 +1,6 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.edit.BatchReset;
+import io.nodewright.api.internal.edit.BatchReset;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;

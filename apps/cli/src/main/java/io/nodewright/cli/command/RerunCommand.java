@@ -1,18 +1,18 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.Lookup;
+import io.nodewright.api.internal.edit.NodeChange;
+import io.nodewright.api.internal.edit.NodeOrderEdit;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.PackageStageRewind;
+import io.nodewright.api.internal.edit.PackageStateRemoval;
+import io.nodewright.api.internal.edit.PlannedEdit;
+import io.nodewright.api.internal.edit.UninstallGuard;
 import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.NodeChange;
-import io.nodewright.cli.edit.NodeOrderEdit;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.PackageStageRewind;
-import io.nodewright.cli.edit.PackageStateRemoval;
-import io.nodewright.cli.edit.PlannedEdit;
-import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -86,7 +86,7 @@ final class RerunCommand implements Callable<Integer> {
     List<NodeSummary> targets = selector.targets(session, chosen);
     if (stage == null) {
       UninstallGuard guard = new UninstallGuard(name, lookup, packageName, "", abandon.given());
-      guard.check(targets).forEach(session.console()::warning);
+      guard.check(targets, Failure::new).forEach(session.console()::warning);
       change = guard.wrap(change);
     } else {
       refuseUninstalls(targets, change);

@@ -1,18 +1,18 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.BatchReset;
+import io.nodewright.api.internal.edit.Lookup;
+import io.nodewright.api.internal.edit.NodeChange;
+import io.nodewright.api.internal.edit.NodeOrderEdit;
+import io.nodewright.api.internal.edit.NodeReset;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.PackageStateRemoval;
+import io.nodewright.api.internal.edit.UninstallGuard;
 import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Failure;
-import io.nodewright.cli.edit.BatchReset;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.NodeChange;
-import io.nodewright.cli.edit.NodeOrderEdit;
-import io.nodewright.cli.edit.NodeReset;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.PackageStateRemoval;
-import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class ResetCommand implements Callable<Integer> {
     }
     UninstallGuard guard =
         new UninstallGuard(name, lookup, wanted.name(), wanted.version(), abandon.given());
-    List<String> warnings = guard.check(holders);
+    List<String> warnings = guard.check(holders, Failure::new);
     List<String> affected =
         holders.stream()
             .filter(node -> wanted.matchesEntryIn(node.state(name)))

@@ -1,12 +1,10 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.edit.PendingApproval;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
-import io.nodewright.engine.revision.Approval;
-import io.nodewright.engine.revision.AutomaticRollback;
-import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Condition;
@@ -65,14 +63,8 @@ final class RolloutApproveCommand implements Callable<Integer> {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
     RolloutStatus status = nodeWright.status().rollout();
-    String specId = RevisionId.of(nodeWright.spec().packages());
-    AutomaticRollback rollback = nodeWright.annotations().automatic();
-    String id = rollback.from().equals(specId) ? rollback.to() : specId;
-    // Match by prefix: an approval for drift repairs has their start time appended to the revision
-    // ID.
-    Approval approval =
-        Approval.parse(status.pendingApproval())
-            .filter(each -> each.revisionId().startsWith(id))
+    PendingApproval pending =
+        PendingApproval.of(nodeWright)
             .orElseThrow(
                 () ->
                     new Failure(
@@ -97,7 +89,7 @@ final class RolloutApproveCommand implements Callable<Integer> {
         .findFirst()
         .ifPresent(wait -> session.console().info(wait.message()));
     if (!session.dryRun()) {
-      session.nodeWrights().annotate(name, Keys.APPROVED, approval.text());
+      session.nodeWrights().annotate(name, Keys.APPROVED, pending.approval().text());
     }
     session
         .resultPrinter()
@@ -105,9 +97,9 @@ final class RolloutApproveCommand implements Callable<Integer> {
             "NodeWright \"%s\": %srevision %d approved at the pauseAt step %s"
                 .formatted(
                     name,
-                    approval.revisionId().equals(id) ? "" : "the repair of drift from ",
+                    pending.ofRepairs() ? "the repair of drift from " : "",
                     status.revision(),
-                    approval.step().text()));
+                    pending.approval().step().text()));
     ChangeReport report = new ChangeReport();
     report.changed(name);
     session.finish(report, "rollout approve", name);

@@ -1,6 +1,6 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.OutputFormat;

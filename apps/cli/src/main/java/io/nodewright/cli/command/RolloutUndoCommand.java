@@ -1,5 +1,6 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.internal.edit.UndoEdit;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.RevisionClient;
@@ -13,8 +14,8 @@ import io.nodewright.cli.plan.PlanInput;
 import io.nodewright.cli.plan.PlanText;
 import io.nodewright.cli.plan.Planner;
 import io.nodewright.cli.rollout.GitOpsOwner;
-import io.nodewright.cli.rollout.UndoEdit;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,9 +71,9 @@ final class RolloutUndoCommand implements Callable<Integer> {
     RevisionClient.StoredRevisions stored = session.revisions().of(current.view());
     RevisionView target =
         toRevision == 0
-            ? UndoEdit.defaultTarget(current.view(), stored.revisions())
+            ? defaultTarget(current.view(), stored.revisions())
             : RolloutHistoryCommand.numbered(toRevision, stored.revisions(), name);
-    UndoEdit edit = new UndoEdit(current, target, stored.packagesOf(target));
+    UndoEdit edit = new UndoEdit(current.json(), current.view(), target, stored.packagesOf(target));
     if (edit.redundant(stored.revisions())) {
       session
           .resultPrinter()
@@ -90,10 +91,26 @@ final class RolloutUndoCommand implements Callable<Integer> {
     return 0;
   }
 
+  /// The revision that `rollout undo` returns to by default.
+  ///
+  /// @throws Failure if there is none
+  private static RevisionView defaultTarget(NodeWrightView nodeWright, Revisions revisions) {
+    return nodeWright
+        .undoTarget(revisions)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    !nodeWright.annotations().automatic().from().isEmpty()
+                        ? "the revision that nodewright \"%s\" was rolled back to no longer exists; restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"
+                            .formatted(nodeWright.name())
+                        : "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
+                            .formatted(nodeWright.name())));
+  }
+
   private void apply(UndoEdit edit) {
-    NodeWrightView nodeWright = edit.current().view();
+    NodeWrightView nodeWright = edit.view();
     session.preview(preview(edit));
-    GitOpsOwner.ofSpec(edit.current().json())
+    GitOpsOwner.ofSpec(edit.stored())
         .ifPresent(
             tool ->
                 session
@@ -131,7 +148,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>();
     lines.add(
         "This will return NodeWright \"%s\" to revision %d (%s)."
-            .formatted(edit.current().view().name(), edit.target().number(), packages));
+            .formatted(edit.view().name(), edit.target().number(), packages));
     PlanInput input =
         new PlanInput(
             List.of(

@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.PublishedNodeStatus;

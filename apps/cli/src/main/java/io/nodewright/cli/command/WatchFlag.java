@@ -1,7 +1,7 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.NodeClient;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.cluster.NodeWatch;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Table;

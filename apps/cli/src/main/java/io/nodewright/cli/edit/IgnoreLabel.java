@@ -1,7 +1,9 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.NodeChange;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.PlannedEdit;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.ArrayList;
 import java.util.List;

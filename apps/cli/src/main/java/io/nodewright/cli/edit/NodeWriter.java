@@ -1,8 +1,10 @@
 package io.nodewright.cli.edit;
 
+import io.nodewright.api.internal.edit.NodeChange;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.PlannedEdit;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.NodeClient;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Console;
 import java.util.ArrayList;
 import java.util.Collection;

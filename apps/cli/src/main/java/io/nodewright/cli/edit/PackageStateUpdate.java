@@ -1,6 +1,10 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.NodeChange;
+import io.nodewright.api.internal.edit.NodeStatePatches;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.PackageStateRemoval;
+import io.nodewright.api.internal.edit.PlannedEdit;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;

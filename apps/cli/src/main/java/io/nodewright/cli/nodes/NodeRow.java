@@ -1,7 +1,7 @@
 package io.nodewright.cli.nodes;
 
 import io.nodewright.api.Keys;
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.snapshot.NodeWrightView;

@@ -1,6 +1,6 @@
 package io.nodewright.cli.nodes;
 
-import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.console.Table;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;

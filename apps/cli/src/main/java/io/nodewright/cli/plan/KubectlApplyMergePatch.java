@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.internal.edit.MergePatches;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.migrate.ManifestConverter;
@@ -9,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON merge patch that `kubectl apply` sends for a custom resource.
-public final class KubectlApplyMergePatch {
+final class KubectlApplyMergePatch {
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private KubectlApplyMergePatch() {}
@@ -19,7 +20,7 @@ public final class KubectlApplyMergePatch {
   /// @param stored the current object, or a `MissingNode` if it is new
   static ObjectNode of(ObjectNode manifest, JsonNode stored) {
     ObjectNode patch = userFields(manifest);
-    addRemovals(patch, lastApplied(stored));
+    MergePatches.addRemovals(patch, lastApplied(stored));
     return patch;
   }
 
@@ -63,17 +64,5 @@ public final class KubectlApplyMergePatch {
       }
     }
     return copy;
-  }
-
-  /// Adds a null to `patch` for each field that only `previous` has.
-  public static void addRemovals(ObjectNode patch, JsonNode previous) {
-    previous.forEachEntry(
-        (key, value) -> {
-          if (!patch.has(key)) {
-            patch.putNull(key);
-          } else if (patch.path(key) instanceof ObjectNode child) {
-            addRemovals(child, value);
-          }
-        });
   }
 }

@@ -1,12 +1,12 @@
 package io.nodewright.cli.verify;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.internal.edit.PlannedEdit;
 import io.nodewright.api.node.RolloutAnnotation;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.PlannedEdit;
 import io.nodewright.cli.verify.CheckResult.Outcome;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.lifecycle.PackageRef;

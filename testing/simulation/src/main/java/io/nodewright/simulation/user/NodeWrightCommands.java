@@ -3,16 +3,17 @@ package io.nodewright.simulation.user;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
-import io.nodewright.api.v1alpha1.BatchStatus;
+import io.nodewright.api.internal.edit.BatchReset;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ObjectPart;
+import io.nodewright.simulation.server.PatchKind;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The kubectl plugin's commands that edit NodeWrights, with the same writes as the plugin.
 final class NodeWrightCommands {
@@ -39,7 +40,7 @@ final class NodeWrightCommands {
       return false;
     }
     if (onNode.isEmpty() && client.get(Kind.NODEWRIGHT, nodeWright).isPresent()) {
-      status(nodeWright, ResetScope.BATCHES_AND_ORDER);
+      resetBatches(nodeWright, true);
     }
     return true;
   }
@@ -58,7 +59,7 @@ final class NodeWrightCommands {
   }
 
   void resetBatches(String nodeWright) {
-    status(nodeWright, ResetScope.BATCHES);
+    resetBatches(nodeWright, false);
   }
 
   /// Resumes paused and disabled NodeWrights, and resets stopped rollouts.
@@ -104,49 +105,19 @@ final class NodeWrightCommands {
         });
   }
 
-  private void status(String nodeWright, ResetScope what) {
-    client.edit(
-        Kind.NODEWRIGHT,
-        nodeWright,
-        ObjectPart.STATUS,
-        stored -> {
-          NodeWrightStatus before = stored.getStatus();
-          if (before != null) {
-            stored.setStatus(reset(before, what));
-          }
-          return stored;
-        });
-  }
-
-  private static NodeWrightStatus reset(NodeWrightStatus from, ResetScope what) {
-    boolean order = what == ResetScope.BATCHES_AND_ORDER;
-    Map<String, CompartmentStatus> compartments = new LinkedHashMap<>();
-    NullDefaults.map(from.compartmentStatuses())
-        .forEach(
-            (name, each) ->
-                compartments.put(
-                    name,
-                    new CompartmentStatus(
-                        each.matched(),
-                        each.ceiling(),
-                        each.inProgress(),
-                        each.completed(),
-                        each.progressPercent(),
-                        each.batchState() == null ? null : first())));
-    return from.toBuilder()
-        .nodePriority(order ? null : from.nodePriority())
-        .nodeOrderOffset(order ? Integer.valueOf(0) : from.nodeOrderOffset())
-        .nodeOrder(order ? null : from.nodeOrder())
-        .compartmentStatuses(compartments.isEmpty() ? null : compartments)
-        .build();
-  }
-
-  private static BatchStatus first() {
-    return new BatchStatus(1, 0, 0, 0, false, 0, false, null);
-  }
-
-  private enum ResetScope {
-    BATCHES,
-    BATCHES_AND_ORDER
+  private void resetBatches(String nodeWright, boolean order) {
+    client
+        .get(Kind.NODEWRIGHT, nodeWright)
+        .map(NodeWright::getStatus)
+        .map(status -> new BatchReset(JsonMapper.shared().valueToTree(status), order))
+        .filter(BatchReset::needed)
+        .ifPresent(
+            reset ->
+                client.patch(
+                    Kind.NODEWRIGHT,
+                    nodeWright,
+                    PatchKind.MERGE,
+                    reset.patch().toString(),
+                    ObjectPart.STATUS));
   }
 }

@@ -3,24 +3,24 @@ package io.nodewright.simulation.user;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.internal.edit.PendingApproval;
+import io.nodewright.api.internal.edit.UndoEdit;
 import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.resource.Statuses;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ObjectPart;
+import io.nodewright.simulation.server.PatchKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,7 +34,8 @@ final class RolloutCommands {
   }
 
   boolean undo(String name) {
-    NodeWrightView view = client.get(Kind.NODEWRIGHT, name).map(NodeWrightViews::of).orElse(null);
+    NodeWright current = client.get(Kind.NODEWRIGHT, name).orElse(null);
+    NodeWrightView view = current == null ? null : NodeWrightViews.of(current);
     if (view == null || view.deleting()) {
       return false;
     }
@@ -44,45 +45,43 @@ final class RolloutCommands {
             stored.stream().flatMap(each -> ControllerRevisions.view(each).stream()).toList(),
             name,
             view.uid());
-    Optional<RevisionView> target = view.undoTarget(revisions);
-    target.ifPresent(
-        revision ->
+    Optional<UndoEdit> edit =
+        view.undoTarget(revisions)
+            .map(
+                target ->
+                    new UndoEdit(
+                        JsonMapper.shared().valueToTree(current), view, target, packagesOf(target)))
+            .filter(each -> !each.redundant(revisions));
+    edit.ifPresent(
+        each ->
+            client.patch(
+                Kind.NODEWRIGHT,
+                name,
+                PatchKind.MERGE,
+                each.patch().toString(),
+                ObjectPart.OBJECT));
+    return edit.isPresent();
+  }
+
+  private JsonNode packagesOf(RevisionView revision) {
+    return client
+        .get(Kind.CONTROLLER_REVISION, revision.name())
+        .flatMap(ControllerRevisions::packages)
+        .orElseThrow();
+  }
+
+  /// Approves like `--force`, whatever the canaries' health.
+  boolean approve(String name) {
+    Optional<PendingApproval> pending =
+        client.get(Kind.NODEWRIGHT, name).map(NodeWrightViews::of).flatMap(PendingApproval::of);
+    pending.ifPresent(
+        each ->
             client.edit(
                 Kind.NODEWRIGHT,
                 name,
                 ObjectPart.OBJECT,
-                nodeWright -> {
-                  JsonNode packages =
-                      ControllerRevisions.packages(
-                              client.get(Kind.CONTROLLER_REVISION, revision.name()).orElseThrow())
-                          .orElseThrow();
-                  nodeWright.setSpec(
-                      nodeWright.getSpec().toBuilder()
-                          .packages(
-                              JsonMapper.shared()
-                                  .treeToValue(
-                                      packages,
-                                      new TypeReference<Map<String, PackageDefinition>>() {}))
-                          .build());
-                  return annotated(nodeWright, Keys.ROLLBACK_TO, revision.id());
-                }));
-    return target.isPresent();
-  }
-
-  boolean approve(String name) {
-    String pending =
-        client
-            .get(Kind.NODEWRIGHT, name)
-            .map(each -> Statuses.read(each.getStatus()).rollout().pendingApproval())
-            .orElse("");
-    if (!pending.isEmpty()) {
-      client.edit(
-          Kind.NODEWRIGHT,
-          name,
-          ObjectPart.OBJECT,
-          nodeWright -> annotated(nodeWright, Keys.APPROVED, pending));
-    }
-    return !pending.isEmpty();
+                nodeWright -> annotated(nodeWright, Keys.APPROVED, each.approval().text())));
+    return pending.isPresent();
   }
 
   /// Dismisses the deleted Nodes of every rollout.

@@ -1,11 +1,7 @@
-package io.nodewright.cli.rollout;
+package io.nodewright.api.internal.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.admission.TimeoutFields;
-import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.console.Failure;
-import io.nodewright.cli.console.JsonYamlPrinter;
-import io.nodewright.cli.plan.KubectlApplyMergePatch;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
@@ -14,13 +10,16 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The edit that returns a NodeWright to an earlier revision: that revision's `spec.packages`, and
 /// the annotation that declares the rollback.
 ///
+/// @param stored the NodeWright as it is stored
 /// @param packages the `spec.packages` of `target`
-public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, JsonNode packages) {
+public record UndoEdit(
+    ObjectNode stored, NodeWrightView view, RevisionView target, JsonNode packages) {
   /// Annotations that describe the state of one cluster, and so do not belong in Git.
   private static final List<String> LIVE_ANNOTATIONS =
       List.of(
@@ -31,26 +30,9 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
           Keys.DISMISSED,
           "kubectl.kubernetes.io/last-applied-configuration");
 
-  /// The revision that `rollout undo` returns to by default.
-  ///
-  /// @throws Failure if there is none
-  public static RevisionView defaultTarget(NodeWrightView nodeWright, Revisions revisions) {
-    return nodeWright
-        .undoTarget(revisions)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    !nodeWright.annotations().automatic().from().isEmpty()
-                        ? "the revision that nodewright \"%s\" was rolled back to no longer exists; restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"
-                            .formatted(nodeWright.name())
-                        : "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
-                            .formatted(nodeWright.name())));
-  }
-
   /// Whether the edit is unnecessary: the spec already has the target's packages, and that revision
   /// is complete, is the only one, or is already declared as the rollback target.
   public boolean redundant(Revisions revisions) {
-    NodeWrightView view = current.view();
     boolean complete =
         revisions.rollout(target.id(), Instant.EPOCH).result() == RevisionState.Result.COMPLETE;
     return RevisionId.of(view.spec().packages()).equals(target.id())
@@ -61,11 +43,10 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
 
   /// The NodeWright after the edit, without its status and other live state.
   public ObjectNode manifest() {
-    ObjectNode stored = current.json();
-    ObjectNode manifest = JsonYamlPrinter.object();
+    ObjectNode manifest = JsonNodeFactory.instance.objectNode();
     manifest.set("apiVersion", stored.path("apiVersion"));
     manifest.set("kind", stored.path("kind"));
-    ObjectNode metadata = manifest.putObject("metadata").put("name", current.view().name());
+    ObjectNode metadata = manifest.putObject("metadata").put("name", view.name());
     for (String field : List.of("labels", "annotations")) {
       if (stored.path("metadata").has(field)) {
         metadata.set(field, stored.path("metadata").path(field).deepCopy());
@@ -85,14 +66,13 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
   /// [#manifest], with a null for each field of `spec.packages` that the edit removes.
   public ObjectNode manifestWithRemovals() {
     ObjectNode manifest = manifest();
-    KubectlApplyMergePatch.addRemovals(
-        manifest.withObject("/spec/packages"), current.json().at("/spec/packages"));
+    MergePatches.addRemovals(manifest.withObject("/spec/packages"), stored.at("/spec/packages"));
     return manifest;
   }
 
   /// The edit as a merge patch.
   public ObjectNode patch() {
-    ObjectNode patch = JsonYamlPrinter.object();
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").putObject("annotations").put(Keys.ROLLBACK_TO, target.id());
     patch.putObject("spec").set("packages", manifestWithRemovals().at("/spec/packages"));
     return patch;

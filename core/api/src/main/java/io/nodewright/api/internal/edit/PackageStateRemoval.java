@@ -1,6 +1,5 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -22,7 +21,7 @@ public record PackageStateRemoval(String nodeWright, String packageName, String 
     };
   }
 
-  static PlannedEdit unreadable(NodeSummary node, String nodeWright) {
+  public static PlannedEdit unreadable(NodeSummary node, String nodeWright) {
     return new PlannedEdit.Skip(
         "malformed state",
         "node \"%s\": annotation %s is not valid JSON; skipped"
@@ -58,7 +57,7 @@ public record PackageStateRemoval(String nodeWright, String packageName, String 
         java.util.List.of());
   }
 
-  static SortedMap<PackageRef, PackageRecord> of(
+  public static SortedMap<PackageRef, PackageRecord> of(
       SortedMap<PackageRef, PackageRecord> entries, String packageName) {
     SortedMap<PackageRef, PackageRecord> found = new TreeMap<>(entries);
     found.keySet().removeIf(ref -> !ref.name().equals(packageName));

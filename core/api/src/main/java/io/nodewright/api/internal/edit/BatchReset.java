@@ -1,9 +1,9 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
-import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Builds the status patch that resets a NodeWright's batch state.
@@ -32,7 +32,7 @@ public record BatchReset(JsonNode status, boolean order) {
 
   /// The merge patch, without a resourceVersion.
   public ObjectNode patch() {
-    ObjectNode patch = JsonYamlPrinter.object();
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode changed = patch.putObject("status");
     List<String> names = compartments();
     if (!names.isEmpty()) {

@@ -1,6 +1,5 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;

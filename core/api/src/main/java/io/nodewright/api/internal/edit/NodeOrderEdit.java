@@ -1,8 +1,7 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.RolloutAnnotation;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import java.util.Collection;

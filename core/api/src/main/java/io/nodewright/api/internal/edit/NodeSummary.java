@@ -1,4 +1,4 @@
-package io.nodewright.cli.cluster;
+package io.nodewright.api.internal.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;

@@ -1,6 +1,4 @@
-package io.nodewright.cli.edit;
-
-import io.nodewright.cli.cluster.NodeSummary;
+package io.nodewright.api.internal.edit;
 
 /// Computes an edit from a node's current state. After a conflict it is called again with the
 /// reread node, so that concurrent changes are not overwritten.

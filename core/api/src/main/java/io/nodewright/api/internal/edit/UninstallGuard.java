@@ -1,10 +1,7 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
-import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -19,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Prevents a reset or rerun from aborting an uninstall in progress. Both remove the package from
@@ -44,9 +42,11 @@ public final class UninstallGuard {
 
   /// Checks all targets before the first write.
   ///
+  /// @param failure creates what is thrown if a package is being uninstalled, unless that is
+  ///   abandoned
   /// @return a warning for each uninstall that will be abandoned
-  /// @throws Failure if a package is being uninstalled and `--abandon-uninstall` was not given
-  public List<String> check(Collection<NodeSummary> nodes) {
+  public List<String> check(
+      Collection<NodeSummary> nodes, Function<String, RuntimeException> failure) {
     TreeMap<String, SortedMap<String, SortedSet<String>>> found = new TreeMap<>();
     List<String> warnings = new ArrayList<>();
     for (NodeSummary node : nodes) {
@@ -63,7 +63,7 @@ public final class UninstallGuard {
     }
     if (!abandon && !found.isEmpty()) {
       Map.Entry<String, SortedMap<String, SortedSet<String>>> first = found.firstEntry();
-      throw new Failure(refusal(first.getKey(), first.getValue()));
+      throw failure.apply(refusal(first.getKey(), first.getValue()));
     }
     return warnings;
   }

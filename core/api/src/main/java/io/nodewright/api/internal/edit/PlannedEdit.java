@@ -1,4 +1,4 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;

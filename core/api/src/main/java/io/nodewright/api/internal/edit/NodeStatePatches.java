@@ -1,22 +1,22 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.SortedMap;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Builds merge patches for a node's `nodeState_<nodewright>` annotation.
-final class NodeStatePatches {
+public final class NodeStatePatches {
 
   private NodeStatePatches() {}
 
   /// A patch that stores these package records, or removes the annotation if there are none.
-  static ObjectNode store(String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
-    ObjectNode patch = JsonYamlPrinter.object();
+  public static ObjectNode store(String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode annotations = annotations(patch);
     if (entries.isEmpty()) {
       annotations.putNull(Keys.nodeState(nodeWright));
@@ -26,7 +26,7 @@ final class NodeStatePatches {
     return patch;
   }
 
-  static ObjectNode annotations(ObjectNode patch) {
+  public static ObjectNode annotations(ObjectNode patch) {
     return patch.withObjectProperty("metadata").withObjectProperty("annotations");
   }
 }

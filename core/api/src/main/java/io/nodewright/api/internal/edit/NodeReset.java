@@ -1,14 +1,12 @@
-package io.nodewright.cli.edit;
+package io.nodewright.api.internal.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.DisruptionAnnotation;
 import io.nodewright.api.node.ScaleDownGuards;
-import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
-import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.engine.snapshot.DisruptionRecord;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Removes a NodeWright's state annotations and status label from a node.
@@ -51,7 +49,7 @@ public final class NodeReset implements NodeChange {
       return new PlannedEdit.Skip(
           "nothing to reset", "node \"" + node.name() + "\": unchanged", false);
     }
-    ObjectNode patch = JsonYamlPrinter.object();
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
