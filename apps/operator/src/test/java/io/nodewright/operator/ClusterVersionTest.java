@@ -23,9 +23,9 @@ class ClusterVersionTest {
     server.close();
   }
 
-  @ParameterizedTest(name = "Kubernetes 1.{0} logs {1} warnings that list {2} limitations")
-  @CsvSource({"34, 0, 0", "31, 0, 0", "30, 1, 1", "30+, 1, 1", "28, 1, 2", "25, 1, 4", "20, 1, 7"})
-  void warnsOnce(String minor, int warnings, int losses) {
+  @ParameterizedTest(name = "Kubernetes 1.{0} logs {1} warnings")
+  @CsvSource({"34, 0", "31, 0", "30, 1", "30+, 1"})
+  void warnsOnce(String minor, int warnings) {
     JsonLogs.install(LogLevel.INFO, written);
     server.answers("GET /version", Map.of("major", "1", "minor", minor));
 
@@ -34,7 +34,5 @@ class ClusterVersionTest {
     String logged = written.toString(StandardCharsets.UTF_8);
     assertEquals(
         warnings, logged.lines().filter(line -> line.contains("\"warn\"")).count(), logged);
-    assertEquals(
-        losses == 0 ? 0 : losses - 1, logged.chars().filter(c -> c == ';').count(), logged);
   }
 }

@@ -4,6 +4,7 @@ import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// The directory on the host that holds a copy of the package's files.
 ///
@@ -94,29 +95,15 @@ public record PackageDirectory(HostRoot root, String hostPath) {
   }
 
   private static void deleteTree(Path top) throws IOException {
-    if (!Files.exists(top, LinkOption.NOFOLLOW_LINKS)) {
-      return;
+    if (Files.exists(top, LinkOption.NOFOLLOW_LINKS)) {
+      try (Stream<Path> tree = Files.walk(top)) {
+        for (Path each : tree.toList().reversed()) {
+          Files.delete(each);
+        }
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
     }
-    Files.walkFileTree(
-        top,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e)
-              throws IOException {
-            if (e != null) {
-              throw e;
-            }
-            Files.delete(directory);
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 
   /// Copies a tree over the target, replacing existing files. Symlinks are copied as symlinks. A

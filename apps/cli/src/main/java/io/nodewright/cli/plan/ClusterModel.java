@@ -6,7 +6,6 @@ import io.nodewright.api.node.TaintPatches;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.lifecycle.Inspection;
-import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
@@ -48,24 +47,21 @@ record ClusterModel(
   }
 
   FleetSnapshot snapshot() {
-    return snapshot(nodes.visible(), nodeWrights.all(), jobs.all());
+    return snapshot(nodeWrights.all());
   }
 
-  FleetSnapshot snapshot(
-      SortedMap<String, NodeView> nodeViews,
-      SortedMap<String, NodeWrightView> nodeWrightViews,
-      SortedMap<String, List<JobFacts>> jobViews) {
+  FleetSnapshot snapshot(SortedMap<String, NodeWrightView> nodeWrightViews) {
     return new FleetSnapshot(
         settings,
-        nodeViews,
+        nodes.visible(),
         nodeWrightViews,
         policies.all(),
-        jobViews,
+        jobs.all(),
         configMaps.all(),
         ByName.empty(),
         Map.of(),
         ByName.empty(),
-        pods.snapshot(nodeWrights.all().values(), nodeViews.keySet()),
+        pods.snapshot(nodeWrights.all().values(), nodes.visible().keySet()),
         ByName.empty(),
         maintenance.all(),
         revisions.all());

@@ -16,7 +16,6 @@ import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.Verdict.Severity;
 import io.nodewright.engine.status.Verdicts;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -59,8 +58,6 @@ final class Forecast {
   private final Instant start;
   private final ForecastClock clock;
   private final NodeSample sample;
-  private final StageReplay stages;
-  private boolean midBatch;
   private int maxNodesDown;
   private int roundsWithoutJob;
 
@@ -81,7 +78,6 @@ final class Forecast {
     this.clock = new ForecastClock(cluster, now);
     this.waits = new WaitReview(cluster);
     this.sample = new NodeSample(cluster);
-    this.stages = new StageReplay(cluster);
     cluster.jobs().removeInspections();
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
@@ -89,12 +85,11 @@ final class Forecast {
   }
 
   Result run() {
-    // With reapplyOnReboot, a reboot affects every NodeWright on the node, so fast-forwarding is
-    // unsafe.
-    return cluster.settings().reapplyOnReboot() ? runWithoutFastForward() : run(this::fastForward);
+    // With reapplyOnReboot, a reboot affects every NodeWright on the node, so no node is idle.
+    return cluster.settings().reapplyOnReboot() ? runOnAllNodes() : run(() -> sample.update(idle));
   }
 
-  Result runWithoutFastForward() {
+  Result runOnAllNodes() {
     return run(() -> {});
   }
 
@@ -128,7 +123,6 @@ final class Forecast {
 
   private boolean round() {
     boolean changed = false;
-    midBatch = true;
     latest.keySet().retainAll(cluster.nodeWrights().all().keySet());
     for (RolloutLog log : logs.values()) {
       NodeWrightView view = cluster.nodeWrights().all().get(log.nodeWright().name());
@@ -136,37 +130,12 @@ final class Forecast {
         changed |= reconcile(view, log);
       }
     }
-    if (!cluster.maintenance().all().isEmpty()
-        && cluster
-            .maintenance()
-            .allocate(cluster.snapshot(), cluster.nodes(), latest.values(), clock.now())) {
-      changed = true;
-      midBatch = false;
-    }
+    changed |=
+        !cluster.maintenance().all().isEmpty()
+            && cluster
+                .maintenance()
+                .allocate(cluster.snapshot(), cluster.nodes(), latest.values(), clock.now());
     return completeJobs() || changed;
-  }
-
-  private void fastForward() {
-    sample.update(idle);
-    MidBatchFastForward shortcut = new MidBatchFastForward(cluster);
-    Collection<Decision> decisions = midBatch ? latest.values() : List.of();
-    while (!decisions.isEmpty()) {
-      List<JobFacts> replayed = stages.replay(decisions, clock.now());
-      if (!replayed.isEmpty()) {
-        replayed.forEach(this::jobCompleted);
-        break;
-      }
-      decisions = shortcut.next(decisions, clock.now());
-      boolean changed = false;
-      for (Decision decision : decisions) {
-        changed |= performOnNodes(decision);
-      }
-      completeJobs();
-      if (!changed) {
-        break;
-      }
-    }
-    stages.endRecording(clock.now());
   }
 
   private boolean performOnNodes(Decision decision) {
@@ -238,7 +207,6 @@ final class Forecast {
     if (!sample.partial()) {
       log.estimateAtStart(cluster, decision, clock.now());
     }
-    midBatch &= MidBatchFastForward.mayFollow(view, decision);
     boolean changed = cluster.perform(decision.own(), clock.now());
     changed |= performOnNodes(decision);
     if (decision.own().stream().anyMatch(Action.WriteStatus.class::isInstance)) {
@@ -260,7 +228,6 @@ final class Forecast {
   }
 
   private void jobCompleted(JobFacts job) {
-    stages.jobCompleted(job);
     JobKey key = job.key();
     if (key.inspects()) {
       Optional.ofNullable(logs.get(key.nodeWright())).ifPresent(log -> log.inspected(key));

@@ -104,26 +104,6 @@ final class NodeModel {
     refresh(node);
   }
 
-  /// Copies the annotations that change as stages run from `source` to the node.
-  void putProgress(String name, String nodeWright, NodeRecord source) {
-    Node node = object(name);
-    Map.of(
-            Keys.nodeState(nodeWright),
-            source.stateText(),
-            Keys.managed(nodeWright),
-            source.managed().text(),
-            Keys.rollout(nodeWright),
-            source.rollout().text(),
-            Keys.drainStart(nodeWright),
-            source.drainStartText())
-        .forEach(
-            (key, text) ->
-                node.getMetadata()
-                    .getAnnotations()
-                    .compute(key, (_, _) -> text.equals(NodeRecord.ABSENT) ? null : text));
-    refresh(node);
-  }
-
   void setConditions(Action.SetNodeConditions action) {
     Node node = object(action.seen().name());
     String notReady = Keys.notReady(action.nodeWright());

@@ -5,6 +5,7 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.PublishedStatus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +62,7 @@ final class NodeSample {
     rules.approvals().stream()
         .map(NextApproval::forSample)
         .forEach(view -> views.put(view.name(), view));
-    return cluster.snapshot(cluster.nodes().visible(), views, cluster.jobs().all());
+    return cluster.snapshot(views);
   }
 
   /// Shows every node until [#resume].
@@ -99,9 +100,7 @@ final class NodeSample {
     if (!shown.isEmpty()) {
       Set<String> visible = cluster.nodes().visible().keySet();
       for (NodeWrightView view : cluster.nodeWrights().all().values()) {
-        cluster
-            .nodeWrights()
-            .writeStatus(view, MidBatchFastForward.restrict(view.status(), visible));
+        cluster.nodeWrights().writeStatus(view, restrict(view.status(), visible));
       }
     }
   }
@@ -154,5 +153,22 @@ final class NodeSample {
       queues.computeIfPresent(
           key, (_, queue) -> queue.remove(name) && queue.isEmpty() ? null : queue);
     }
+  }
+
+  /// The engine expects every node in the status to be in the snapshot.
+  private static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
+    return status.toBuilder()
+        .nodeStatus(restrict(status.nodeStatus(), nodes))
+        .nodeState(restrict(status.nodeState(), nodes))
+        .nodePriority(restrict(status.nodePriority(), nodes))
+        .nodeOrder(restrict(status.nodeOrder(), nodes))
+        .nodeBootIds(restrict(status.nodeBootIds(), nodes))
+        .build();
+  }
+
+  private static <V> SortedMap<String, V> restrict(Map<String, V> all, Set<String> nodes) {
+    SortedMap<String, V> some = new TreeMap<>();
+    nodes.stream().filter(all::containsKey).forEach(name -> some.put(name, all.get(name)));
+    return some;
   }
 }

@@ -2,7 +2,6 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.engine.drain.DrainBlocker;
-import io.nodewright.engine.drain.PodClass;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.ProtectedPods;
@@ -123,16 +122,6 @@ final class PodModel {
     return watched.values().stream()
         .flatMap(Set::stream)
         .anyMatch(node -> on(node).stream().anyMatch(PodView::ofOperator));
-  }
-
-  /// Whether a drain would still evict or wait for one of the pods that were read.
-  boolean anyToDrain(String node, NodeWrightSpec spec) {
-    return !ProtectedPods.holding(spec.protectedPods(), on(node)).isEmpty()
-        || on(node).stream()
-            .anyMatch(
-                pod ->
-                    pod.workload()
-                        || !(PodClass.of(pod, spec.drain()) instanceof PodClass.Ignored));
   }
 
   /// The evictions that no PodDisruptionBudget denied.

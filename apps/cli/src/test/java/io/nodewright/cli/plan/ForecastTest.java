@@ -61,7 +61,7 @@ class ForecastTest {
       }
       now = now.plus(Duration.ofDays(7));
       assertEquals(
-          outcome(new Forecast(full, now).runWithoutFastForward()),
+          outcome(new Forecast(full, now).runOnAllNodes()),
           outcome(new Forecast(fast, now).run()),
           step);
     }

@@ -137,7 +137,7 @@ class NodeSampleTest {
       edit.accept(whole, step);
       now = now.plus(Duration.ofDays(70));
       assertEquals(
-          outcome(new Forecast(whole, now).runWithoutFastForward()),
+          outcome(new Forecast(whole, now).runOnAllNodes()),
           outcome(new Forecast(sampled, now).run()),
           step);
       assertEquals(whole.pods().evictions("first"), sampled.pods().evictions("first"), step);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.nodewright.operator.settings.ListenAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -34,7 +35,10 @@ class MetricsServerTest {
   private final MetricsServer server =
       new MetricsServer(new ListenAddress.HostPort("localhost", 0), metrics, apiServer.client());
   private final HttpClient client =
-      HttpClient.newBuilder().sslContext(InsecureTls.context()).build();
+      HttpClient.newBuilder()
+          .sslContext(
+              SSLUtils.sslContext(null, SSLUtils.trustManagers(null, null, true, null, null)))
+          .build();
 
   MetricsServerTest() throws IOException, GeneralSecurityException {
     metrics.decided(aNodeWright().fleet(), aNodeWright().decision());

@@ -143,47 +143,9 @@ public final class ActionDispatcher implements ActionExecutor {
 
   @Override
   public boolean sendsAtOnce(Action action) {
-    return switch (action) {
-      case Action.RecordEvent _ -> false;
-      case Action.WriteStatus write -> write.urgent();
-      case Action.PatchNode _,
-          Action.ConfirmGone _,
-          Action.ConfirmPods _,
-          Action.CheckEviction _,
-          Action.ConfirmNode _,
-          Action.LookAtName _,
-          Action.TaintNode _,
-          Action.SetNodeConditions _,
-          Action.WriteNodeMetadata _,
-          Action.DeleteNodeMetadata _,
-          Action.CreateStageJob _,
-          Action.CreateInterruptJob _,
-          Action.CreateInspectionJob _,
-          Action.EndInterruptJob _,
-          Action.EvictPod _,
-          Action.DeletePod _,
-          Action.DeleteJob _,
-          Action.SuspendJob _,
-          Action.MarkJobProcessed _,
-          Action.NoteOnJob _,
-          Action.PruneAttempt _,
-          Action.CreateConfigMap _,
-          Action.OpenConfigGate _,
-          Action.ClaimFirstNode _,
-          Action.ReplaceConfigMap _,
-          Action.OrphanConfigMap _,
-          Action.DeleteConfigMap _,
-          Action.AddFinalizer _,
-          Action.RemoveFinalizer _,
-          Action.RecordStops _,
-          Action.RecordRollback _,
-          Action.CreateRevision _,
-          Action.UpdateRevision _,
-          Action.OrphanRevision _,
-          Action.DeleteRevision _,
-          Action.StampVersion _ ->
-          true;
-    };
+    return action instanceof Action.WriteStatus write
+        ? write.urgent()
+        : !(action instanceof Action.RecordEvent);
   }
 
   private Outcome writeStatus(Action.WriteStatus write) {

@@ -3,13 +3,11 @@ package io.nodewright.images.debian;
 import io.nodewright.images.process.ChildProcess;
 import io.nodewright.images.process.Folders;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Assembles a root file system from Debian packages.
 public final class DebianRoot {
@@ -87,18 +85,12 @@ public final class DebianRoot {
     if (!Files.isDirectory(folder)) {
       return;
     }
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            if (!file.getFileName().toString().equals("copyright")
-                && !(attributes.isSymbolicLink() && Files.isDirectory(file))) {
-              Files.delete(file);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
+    try (Stream<Path> tree = Files.walk(folder)) {
+      for (Path file : tree.toList()) {
+        if (!file.endsWith("copyright") && !Files.isDirectory(file)) {
+          Files.delete(file);
+        }
+      }
+    }
   }
 }

@@ -12,13 +12,13 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// Packs a directory into a reproducible image layer, and computes digests.
 public final class LayerPacker {
@@ -32,8 +32,8 @@ public final class LayerPacker {
   /// @param belongs selects the paths to include, relative to `folder`
   public static PackedLayer pack(String title, Path folder, Predicate<Path> belongs, Path target)
       throws IOException {
-    MessageDigest packed = sha256();
-    MessageDigest content = sha256();
+    MessageDigest packed = DigestUtils.getSha256Digest();
+    MessageDigest content = DigestUtils.getSha256Digest();
     CountingStream counted;
     try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(target), BUFFER)) {
       counted =
@@ -53,14 +53,14 @@ public final class LayerPacker {
 
   /// The SHA-256 of `content` as `sha256:…`.
   public static String digest(byte[] content) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = DigestUtils.getSha256Digest();
     digest.update(content);
     return named(digest);
   }
 
   /// The SHA-256 of the file's content as `sha256:…`.
   public static String digest(Path file) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = DigestUtils.getSha256Digest();
     try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
       in.transferTo(OutputStream.nullOutputStream());
     }
@@ -98,14 +98,6 @@ public final class LayerPacker {
       return 01777; // world-writable directories such as /tmp get the sticky bit
     }
     return mode;
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static String named(MessageDigest digest) {

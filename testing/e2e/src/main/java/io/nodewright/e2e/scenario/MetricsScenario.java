@@ -1,24 +1,20 @@
 package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.nodewright.e2e.cluster.RealCluster;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Checks that the metrics endpoint requires a ServiceAccount with the metrics reader role.
 public record MetricsScenario(RealCluster cluster, HelmRelease install) {
@@ -41,8 +37,9 @@ public record MetricsScenario(RealCluster cluster, HelmRelease install) {
             .map(URI::create)
             .toList();
     URI uri = all.getFirst();
-    SSLContext any = SSLContext.getInstance("TLS");
-    any.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
+    // The operator generates a new certificate for metrics at each start.
+    SSLContext any =
+        SSLUtils.sslContext(null, SSLUtils.trustManagers(null, null, true, null, null));
     try (HttpClient http = HttpClient.newBuilder().sslContext(any).build()) {
       int before = ask(http, uri, token()).statusCode();
       CheckFailedException.unless(
@@ -105,31 +102,5 @@ public record MetricsScenario(RealCluster cluster, HelmRelease install) {
     return http.send(
         HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + token).build(),
         HttpResponse.BodyHandlers.ofString());
-  }
-
-  /// Trusts any certificate, because the operator generates a new one for metrics at each start.
-  private static final class TrustAllCertificates extends X509ExtendedTrustManager {
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
-    }
   }
 }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// Installs the agent into an image layer.
-final class AgentProgram {
+public final class AgentProgram {
   static final String MAIN = "io.nodewright.agent.AgentMain";
 
   /// One class from each jar that the agent needs.
@@ -24,7 +24,7 @@ final class AgentProgram {
   private static final String FOLDER = "opt/nodewright-agent";
 
   /// The agent's JVM flags. An AOT cache is valid only for the flags that it was created with.
-  private static final List<String> FLAGS =
+  public static final List<String> FLAGS =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
@@ -38,7 +38,7 @@ final class AgentProgram {
   private AgentProgram() {}
 
   /// The entries of this JVM's class path that the agent needs.
-  static List<Path> currentBuild() {
+  public static List<Path> currentBuild() {
     return NEEDED.stream().map(AgentProgram::source).toList();
   }
 

@@ -3,18 +3,13 @@ package io.nodewright.sandbox.image;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,21 +68,11 @@ final class OciLayout {
     }
     String expected = digest.substring("sha256:".length());
     Path blob = folder.resolve("blobs/sha256").resolve(expected);
-    String actual = sha256(blob);
+    String actual = new DigestUtils("SHA-256").digestAsHex(blob);
     if (!actual.equals(expected)) {
       throw new IOException(blob + ": has SHA-256 " + actual);
     }
     return new BufferedInputStream(Files.newInputStream(blob));
-  }
-
-  private static String sha256(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      new DigestInputStream(in, digest).transferTo(OutputStream.nullOutputStream());
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static InputStream plain(InputStream blob) throws IOException {
@@ -112,9 +97,7 @@ final class OciLayout {
   }
 
   private static List<String> strings(JsonNode array) {
-    List<String> strings = new ArrayList<>();
-    array.forEach(item -> strings.add(item.asString()));
-    return strings;
+    return array.valueStream().map(JsonNode::asString).toList();
   }
 
   private static String architecture() {

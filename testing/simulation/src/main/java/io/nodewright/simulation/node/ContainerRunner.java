@@ -82,7 +82,7 @@ final class ContainerRunner {
       pullMisses++;
       kubelet.counts().fired("image missing");
       wait(index, "ErrImagePull", "image not found: " + container.getImage());
-      Duration pause = KubeletBackOff.after(pullMisses + 1);
+      Duration pause = backOff(pullMisses + 1);
       timer = kubelet.after(pause.dividedBy(10), "pull", () -> backOffPull(index, pause));
       return;
     }
@@ -244,7 +244,7 @@ final class ContainerRunner {
 
   private void startAgain(int index) {
     failures++;
-    Duration pause = KubeletBackOff.after(failures);
+    Duration pause = backOff(failures);
     if (pause.isZero()) {
       report.writeCurrent();
       start(index);
@@ -252,5 +252,10 @@ final class ContainerRunner {
       wait(index, "CrashLoopBackOff", "back-off restarting failed container");
       timer = kubelet.after(pause, "restart", () -> start(index));
     }
+  }
+
+  /// The delay after consecutive failures: none at first, then 10, 20, 40 … up to 300 seconds.
+  private static Duration backOff(int failures) {
+    return Duration.ofSeconds(failures <= 1 ? 0 : Math.min(300, 10L << Math.min(failures - 2, 10)));
   }
 }

@@ -2,11 +2,10 @@ package io.nodewright.simulation.server;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A JSON Patch (RFC 6902), applied atomically as by the API server. A `test` for null passes on a
 /// missing field, but fails if the field's parent is also missing.
@@ -24,109 +23,66 @@ final class JsonPatch {
       operations.add(
           new Operation(
               text(each, "op"),
+              JsonPointer.compile(text(each, "path")),
               pointer(text(each, "path")),
               value == null ? NullNode.getInstance() : value));
     }
   }
 
   List<List<String>> paths() {
-    List<List<String>> paths = new ArrayList<>(operations.size());
-    for (Operation operation : operations) {
-      paths.add(operation.path);
-    }
-    return paths;
+    return operations.stream().map(Operation::path).toList();
   }
 
   /// Whether the patch's only operation at or below this path is one `add` of the whole value, so
   /// that the old value is irrelevant.
   boolean overwrites(List<String> target) {
-    int touching = 0;
-    int setting = 0;
-    for (Operation operation : operations) {
-      if (operation.path.size() >= target.size() && PatchApplier.related(operation.path, target)) {
-        touching++;
-        boolean sets = operation.path.size() == target.size() && operation.op.equals("add");
-        setting += sets ? 1 : 0;
-      }
-    }
-    return touching == 1 && setting == 1;
+    List<Operation> touching =
+        operations.stream()
+            .filter(
+                each ->
+                    each.path.size() >= target.size() && PatchApplier.related(each.path, target))
+            .toList();
+    return touching.size() == 1
+        && touching.getFirst().path.size() == target.size()
+        && touching.getFirst().op.equals("add");
   }
 
   /// @throws ApiFailure 422 if an operation does not apply
   JsonNode apply(JsonNode document) {
     JsonNode result = document.deepCopy();
     for (Operation operation : operations) {
-      JsonNode parent = parent(result, operation.path);
-      String name = operation.path.getLast();
-      switch (operation.op) {
-        case "test" -> test(parent, name, operation.value);
-        case "add" -> add(parent, name, operation.value);
-        case "replace" -> add(remove(parent, name), name, operation.value);
-        case "remove" -> {
-          present(parent, name);
-          remove(parent, name);
-        }
-        default ->
-            throw new IllegalStateException(
-                "the simulation does not know the operation " + operation);
+      JsonNode parent = result.at(operation.pointer.head());
+      JsonNode old = result.at(operation.pointer);
+      boolean applies =
+          switch (operation.op) {
+            case "test" ->
+                operation.value.equals(old.isMissingNode() ? NullNode.getInstance() : old);
+            case "add", "replace" -> true;
+            case "remove" -> !old.isMissingNode();
+            default -> throw new IllegalStateException("unsupported operation " + operation);
+          };
+      if (!applies || !parent.isContainer()) {
+        throw ApiFailure.unprocessable("cannot %s %s".formatted(operation.op, operation.pointer));
+      }
+      if (!operation.op.equals("test")) {
+        change(parent, operation);
       }
     }
     return result;
   }
 
-  private static void test(JsonNode parent, String name, JsonNode wanted) {
-    JsonNode found = child(parent, name);
-    boolean holds = found == null ? wanted.isNull() : found.equals(wanted);
-    if (!holds) {
-      throw ApiFailure.unprocessable("testing path %s: value differs".formatted(name));
+  private static void change(JsonNode parent, Operation operation) {
+    String name = operation.pointer.last().getMatchingProperty();
+    int index = operation.pointer.last().getMatchingIndex();
+    if (!operation.op.equals("add")) {
+      JsonNode _ =
+          parent.isArray() ? parent.asArray().remove(index) : parent.asObject().remove(name);
     }
-  }
-
-  private static void add(JsonNode parent, String name, JsonNode value) {
-    switch (parent) {
-      case ObjectNode object -> object.set(name, value);
-      case ArrayNode array when name.equals("-") -> array.add(value);
-      case ArrayNode array -> array.insert(index(name), value);
-      default -> throw ApiFailure.unprocessable("nothing can be added at " + name);
-    }
-  }
-
-  private static JsonNode remove(JsonNode parent, String name) {
-    switch (parent) {
-      case ObjectNode object -> object.remove(name);
-      case ArrayNode array -> array.remove(index(name));
-      default -> throw ApiFailure.unprocessable("nothing can be removed at " + name);
-    }
-    return parent;
-  }
-
-  private static void present(JsonNode parent, String name) {
-    if (child(parent, name) == null) {
-      throw ApiFailure.unprocessable("missing value at " + name);
-    }
-  }
-
-  private static JsonNode parent(JsonNode document, List<String> path) {
-    JsonNode node = document;
-    for (int i = 0; i < path.size() - 1; i++) {
-      JsonNode child = child(node, path.get(i));
-      if (child == null) {
-        throw ApiFailure.unprocessable("doc is missing path: " + String.join("/", path));
-      }
-      node = child;
-    }
-    return node;
-  }
-
-  private static @Nullable JsonNode child(JsonNode parent, String name) {
-    return parent instanceof ArrayNode array ? array.get(index(name)) : parent.get(name);
-  }
-
-  private static int index(String name) {
-    try {
-      return Integer.parseInt(name);
-    } catch (NumberFormatException e) {
-      throw ApiFailure.unprocessable("not a list index: " + name);
+    if (!operation.op.equals("remove")) {
+      JsonNode _ =
+          parent.isArray()
+              ? parent.asArray().insert(name.equals("-") ? parent.size() : index, operation.value)
+              : parent.asObject().set(name, operation.value);
     }
   }
 
@@ -147,5 +103,5 @@ final class JsonPatch {
   }
 
   /// @param value JSON null for an operation without one
-  private record Operation(String op, List<String> path, JsonNode value) {}
+  private record Operation(String op, JsonPointer pointer, List<String> path, JsonNode value) {}
 }

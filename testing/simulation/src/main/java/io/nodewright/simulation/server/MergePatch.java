@@ -1,7 +1,6 @@
 package io.nodewright.simulation.server;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -46,39 +45,18 @@ final class MergePatch {
   }
 
   private static ArrayNode mergeByKey(@Nullable JsonNode target, ArrayNode changes) {
-    List<JsonNode> items = new ArrayList<>();
+    Map<String, JsonNode> items = new LinkedHashMap<>();
     if (target instanceof ArrayNode old) {
-      old.forEach(items::add);
+      old.forEach(item -> items.put(key(item), item));
     }
     for (JsonNode change : changes) {
-      String key = key(change);
-      int at = indexOf(items, key);
-      JsonNode directive = change.get(DIRECTIVE);
-      if (directive != null) {
-        if (!"delete".equals(directive.asString())) {
-          throw new IllegalStateException("the simulation does not know $patch " + directive);
-        }
-        if (at >= 0) {
-          items.remove(at);
-        }
-      } else if (at >= 0) {
-        items.set(at, merge(items.get(at), change, true));
-      } else {
-        items.add(change);
+      switch (change.path(DIRECTIVE).asString("")) {
+        case "" -> items.merge(key(change), change, (item, _) -> merge(item, change, true));
+        case "delete" -> items.remove(key(change));
+        default -> throw new IllegalStateException("unsupported directive in " + change);
       }
     }
-    ArrayNode merged = PatchableField.JSON.createArrayNode();
-    items.forEach(merged::add);
-    return merged;
-  }
-
-  private static int indexOf(List<JsonNode> items, String key) {
-    for (int i = 0; i < items.size(); i++) {
-      if (key(items.get(i)).equals(key)) {
-        return i;
-      }
-    }
-    return -1;
+    return PatchableField.JSON.createArrayNode().addAll(items.values());
   }
 
   private static String key(JsonNode item) {

@@ -1,20 +1,15 @@
 package io.nodewright.systemtest.metrics;
 
+import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Reads metrics as a monitoring system does: with a token, and without verifying the certificate.
 public final class Scraper implements AutoCloseable {
@@ -23,9 +18,9 @@ public final class Scraper implements AutoCloseable {
   private final String address;
 
   /// @param address as `host:port`
-  public Scraper(String address) throws GeneralSecurityException {
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {new TrustAllCertificates()}, new SecureRandom());
+  public Scraper(String address) throws GeneralSecurityException, IOException {
+    SSLContext context =
+        SSLUtils.sslContext(null, SSLUtils.trustManagers(null, null, true, null, null));
     client = HttpClient.newBuilder().sslContext(context).build();
     this.address = address;
   }
@@ -72,31 +67,5 @@ public final class Scraper implements AutoCloseable {
   @Override
   public void close() {
     client.close();
-  }
-
-  private static final class TrustAllCertificates extends X509ExtendedTrustManager {
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
-    }
   }
 }
