@@ -159,6 +159,14 @@ class OutputOnServerTest {
         "node gpu1, NodeWright kernel-tune: unknown\n  not yet reconciled by the" + " operator\n",
         result.out());
     assertEquals("[]\n", cluster.run("explain", TUNE, "-o", "json").out());
+
+    var tune = cluster.client().resources(NodeWright.class).withName(TUNE);
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    tune.patch(merge, "{\"metadata\":{\"finalizers\":[\"example.com/hold\"]}}");
+    tune.delete();
+    String deleting = cluster.run("explain", TUNE).out();
+    tune.patch(merge, "{\"metadata\":{\"finalizers\":null}}");
+    assertTrue(deleting.lines().findFirst().orElseThrow().contains(", being deleted"), deleting);
   }
 
   @Test

@@ -71,6 +71,37 @@ class PlanStallsTest {
   }
 
   @Test
+  void aBatchThatEvictsAWebhookWithNowhereToGo() throws IOException {
+    startGuardedPods("hook", CONTROLLER, 1, 2);
+    cluster.client().policy().v1().podDisruptionBudget().inNamespace("default").delete();
+    cluster.sandbox.apply(
+        """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: hook, namespace: default}
+        spec: {selector: {app: hook}, ports: [{port: 443}]}
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingWebhookConfiguration
+        metadata: {name: hook}
+        webhooks:
+          - name: hook.example.com
+            admissionReviewVersions: [v1]
+            sideEffects: None
+            clientConfig: {service: {namespace: default, name: hook}}
+            objectSelector: {matchLabels: {nodewright.nvidia.com/name: hooked}}
+            rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+        """);
+
+    assertLinesMatch(
+        List.of(
+            "hooked: the drains of hollow-1, hollow-2 evict the last pod of Service default/hook.*hook.example.com.*"),
+        plan(nodeWright("hooked", "1 2", TWO, REBOOT)).warnings());
+    assertEquals(List.of(), plan(nodeWright("hooked", "1 2", ONE, REBOOT)).warnings());
+    assertEquals(List.of(), plan(nodeWright("other", "1 2", TWO, REBOOT)).warnings());
+  }
+
+  @Test
   void healthChecksAreEvaluatedOrListedAsUnchecked(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(

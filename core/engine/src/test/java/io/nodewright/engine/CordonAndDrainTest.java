@@ -443,17 +443,17 @@ class CordonAndDrainTest {
               assertEquals("DRAIN_BLOCKED", fleet.waitReason("n1", "p"));
             }),
         row(
-            "a denied eviction is not retried for 30 seconds, and the condition stays",
+            "a denied eviction is not retried for 5 seconds, and the condition stays",
             () -> {
               TestFleet fleet = refused();
-              fleet.wait(Duration.ofSeconds(25)).settle();
+              fleet.wait(Duration.ofSeconds(3)).settle();
               assertEquals(List.of(), fleet.pods().calls());
               assertTrue(fleet.condition("nw", "DrainBlocked").isPresent());
             }),
         row(
-            "a denied eviction is retried after 30 seconds",
+            "a denied eviction is retried after 5 seconds",
             () -> {
-              TestFleet fleet = refused().wait(Duration.ofSeconds(31)).settle();
+              TestFleet fleet = refused().wait(Duration.ofSeconds(5)).settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(

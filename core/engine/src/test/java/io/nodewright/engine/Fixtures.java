@@ -369,6 +369,19 @@ public final class Fixtures {
       return this;
     }
 
+    /// Call it after the other methods that set `spec.rollout`.
+    public NodeWrightBuilder taintingPendingNodes() {
+      rollout =
+          new RolloutSettings(
+              rollout.pauseAt(),
+              rollout.onFailure(),
+              rollout.historyLimit(),
+              rollout.preflight(),
+              rollout.scheduling(),
+              true);
+      return this;
+    }
+
     public NodeWrightBuilder preflight() {
       rollout =
           new RolloutSettings(rollout.pauseAt(), rollout.onFailure(), rollout.historyLimit(), true);

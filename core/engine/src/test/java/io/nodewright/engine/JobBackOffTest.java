@@ -243,7 +243,7 @@ class JobBackOffTest extends InspectionFixture {
 
     during(Duration.ofMinutes(5), "n1", _ -> {});
 
-    assertSays("NodesHeld", "allow the pod in the operator's namespace");
+    assertSays("NodesHeld", "has no pod: see the events of Job");
   }
 
   @Test

@@ -7,15 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.rollout.Budget;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// A test superclass with four nodes in two zones, for tests of the MaintenancePolicy `p` and the
 /// NodeWright `nw`.
 abstract class MaintenancePolicyFixture {
   static final Duration HOUR = Duration.ofHours(1);
   static final Duration MINUTE = Duration.ofMinutes(1);
+
+  static final HealthFacts FAILING =
+      new HealthFacts("", new TreeMap<>(Map.of("n1", "gpus: 0 GPUs")));
 
   final TestFleet fleet =
       new TestFleet()

@@ -12,6 +12,7 @@ import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
+import io.nodewright.engine.internal.shared.PendingTaint;
 import io.nodewright.engine.interrupt.InterruptEvidence;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.InterruptRun;
@@ -756,6 +757,11 @@ public final class TestFleet {
     return this;
   }
 
+  TestFleet refuse(Refusal refusal) {
+    refusals.put(refusal.key(), refusal);
+    return this;
+  }
+
   // ---- Queries
 
   public NodeView view(String node) {
@@ -981,7 +987,7 @@ public final class TestFleet {
       case Action.DeleteRevision(RevisionView seen) -> revisions.remove(seen.name());
       case Action.RecordStops(NodeWrightView seen, var stopped) ->
           metadata(seen, stopped, seen.deletingDependents());
-      case Action.CheckEviction(var pod, var _, var nodeWright) ->
+      case Action.CheckEviction(var pod, var _, var nodeWright, _) ->
           pods.check(pod, nodeWright.name(), now);
       case Action.CreateInterruptJob(InterruptJob job) -> create(job);
       case Action.CreateInspectionJob(InspectionJob job) -> create(job);
@@ -1177,10 +1183,10 @@ public final class TestFleet {
     }
     NodeView patched = withRecord(view, patch.nodeWright(), record);
     change(view.name(), _ -> patched);
-    patch.edits().forEach(edit -> schedule(view.name(), edit));
+    patch.edits().forEach(edit -> schedule(view.name(), patch.nodeWright(), edit));
   }
 
-  private void schedule(String node, NodeEdit edit) {
+  private void schedule(String node, String nodeWright, NodeEdit edit) {
     switch (edit) {
       case NodeEdit.Cordon _ -> cordon(node, true);
       case NodeEdit.ReleaseCordon(boolean uncordon) -> {
@@ -1199,6 +1205,14 @@ public final class TestFleet {
               .ownTaint(node, false);
       case NodeEdit.Relabel relabel ->
           relabel.labels().forEach((key, value) -> relabel(node, key, value));
+      case NodeEdit.PutPendingTaint(boolean present) -> {
+        List<Taint> taints = new ArrayList<>(view(node).taints());
+        taints.remove(PendingTaint.of(nodeWright));
+        if (present) {
+          taints.add(PendingTaint.of(nodeWright));
+        }
+        taint(node, taints.toArray(Taint[]::new));
+      }
       case NodeEdit.PreventScaleDown _ -> scaleDown(node, true);
       case NodeEdit.PutDisruption(var record) -> disruption(node, record);
       case NodeEdit.AllowScaleDown _ -> scaleDown(node, false);

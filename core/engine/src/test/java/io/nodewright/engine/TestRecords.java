@@ -94,6 +94,7 @@ final class TestRecords {
           NodeEdit.AllowScaleDown _,
           NodeEdit.PutDisruption _,
           NodeEdit.PutPendingHealthChecks _,
+          NodeEdit.PutPendingTaint _,
           NodeEdit.RemoveTaints _ -> {}
     }
   }

@@ -185,7 +185,7 @@ class WaitReasonsTest {
     assertReported(Reason.DRAIN_TIMED_OUT, "needs 1 healthy");
     fleet.pods().unguarded("web");
     fleet.wait(Duration.ofSeconds(30)).settle();
-    assertEquals(List.of("evict web 0s", "check web"), fleet.pods().calls());
+    assertEquals(List.of("evict web 0s", "check web", "check web"), fleet.pods().calls());
     assertTrue(
         fleet.published("nw").conditions().stream()
             .noneMatch(each -> each.message().contains("healthy")));

@@ -16,6 +16,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.masking.Masker;
@@ -182,6 +183,7 @@ public final class Explanation {
                 stored.rejectedForNode().stream(),
                 decision.verdicts().stream()
                     .map(each -> withStoredDetails(nodeWright, each, stored)))
+            .distinct()
             .map(each -> new Finding(nodeWright, each))
             .toList();
     return new Report(nodeWright, findings, decision.drift());
@@ -234,6 +236,14 @@ public final class Explanation {
   /// Adds details from the NodeWright's status: when the wait began, and any rejected API write.
   private Verdict withStoredDetails(String nodeWright, Verdict wait, HeldNodes stored) {
     Verdict dated = stored.dated(wait, WaitStartEstimator.of(wait, nodeWright, seen));
+    if (wait.reason() == Reason.WAITS_FOR_CORDON
+        || (wait.reason() == Reason.WAITS_FOR_WRITE && wait.packageName().isEmpty())) {
+      return stored
+          .rejectedForNode()
+          .filter(_ -> rejectsSeveral(nodeWright))
+          .map(rejected -> rejected.on(wait.node()))
+          .orElse(dated);
+    }
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
     if (!configMap && wait.reason() != Reason.STARTING) {
       return dated;
@@ -250,6 +260,13 @@ public final class Explanation {
         .orElse(dated);
   }
 
+  /// The status quotes only the first node whose update is rejected, and counts the others.
+  private boolean rejectsSeveral(String nodeWright) {
+    return nodeWright(nodeWright).stream()
+        .flatMap(view -> view.status().waits().stream())
+        .anyMatch(each -> each.first().reason() == Reason.REFUSED && each.nodeCount() > 1);
+  }
+
   /// The node's status for this NodeWright, as published by the operator.
   public String status(NodeWrightView nodeWright, String node) {
     var published = nodeWright.status().nodeStatus().get(node);
@@ -257,6 +274,9 @@ public final class Explanation {
     if (published == null && view != null && nodeWright.status().truncated()) {
       NodeRecord record = view.record(nodeWright.name());
       published = PublishedNodeStatus.of(nodeWright, record.statusText(), record.state());
+    }
+    if (published == Status.COMPLETE && view != null && view.record(nodeWright.name()).cordons()) {
+      return "still cordoned";
     }
     return published == null ? "unknown" : published.word();
   }

@@ -87,7 +87,7 @@ record ClusterModel(
             pods.evict(pod, node.name(), owner.name(), nodes.cordoned(), now);
         case Action.DeletePod(var pod, var node, var owner, _) ->
             pods.delete(pod, node.name(), owner.name());
-        case Action.CheckEviction(var pod, var node, var owner) -> {
+        case Action.CheckEviction(var pod, var node, var owner, _) -> {
           if (!pods.checkEviction(pod, node.name(), owner.name(), now)) {
             return true;
           }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.nodewright.api.internal.BudgetDenial;
 import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.api.value.Selectors;
@@ -73,11 +74,13 @@ final class DisruptionBudgets {
         || (evictsUnhealthy && !Readiness.isPodReady(pod))) {
       return Optional.empty();
     }
+    BudgetDenial denial = BudgetDenial.of(only.budget(), pod);
+    String counts =
+        denial.reason() == BlockReason.BUDGET_SYNC_FAILED
+            ? ""
+            : ": %d healthy, %d required".formatted(healthy, required);
     return Optional.of(
-        new Denial(
-            BlockReason.POD_DISRUPTION_BUDGET,
-            "%s allows no disruption: %d healthy, %d required"
-                .formatted(only.name(), healthy, required)));
+        new Denial(denial.reason(), denial.after(only.name() + " allows no disruption" + counts)));
   }
 
   /// The PodDisruptionBudget that evicting this pod counts against until a replacement is Ready;

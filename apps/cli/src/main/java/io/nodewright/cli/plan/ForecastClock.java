@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The simulated clock of a forecast. It moves only when nodes wait for a MaintenancePolicy, and
-/// then jumps to the end of the shortest wait.
+/// The simulated clock of a forecast. It moves only when nodes wait for a MaintenancePolicy or a
+/// handover, and then jumps to the end of the shortest wait.
 final class ForecastClock {
   /// Limits the search for a time at which the windows of several policies overlap.
   private static final int MAX_OPENINGS = 10_000;
@@ -57,7 +57,7 @@ final class ForecastClock {
   /// Moves the clock to the next window opening or slot expiry. Returns false if waiting would not
   /// unblock any of these decisions.
   boolean advance(Collection<Decision> decisions) {
-    if (cluster.maintenance().all().isEmpty() || ++jumps > MAX_JUMPS_WITHOUT_JOB) {
+    if (++jumps > MAX_JUMPS_WITHOUT_JOB) {
       return false;
     }
     List<List<String>> awaited =
@@ -85,7 +85,7 @@ final class ForecastClock {
         opened = policies;
       }
     }
-    Instant delayed = nextStepOfDrainDelay(decisions);
+    Instant delayed = nextStepOfDelay(decisions);
     if (delayed.isBefore(next)) {
       now = delayed;
       return true;
@@ -102,12 +102,15 @@ final class ForecastClock {
     return true;
   }
 
-  private Instant nextStepOfDrainDelay(Collection<Decision> decisions) {
+  private Instant nextStepOfDelay(Collection<Decision> decisions) {
     return decisions.stream()
         .filter(
             each ->
                 each.verdicts().stream()
-                    .anyMatch(wait -> wait.reason() == Verdict.Reason.DRAIN_DELAY))
+                    .anyMatch(
+                        wait ->
+                            wait.reason() == Verdict.Reason.DRAIN_DELAY
+                                || wait.reason() == Verdict.Reason.CORDON_HANDOVER))
         .map(Decision::requeueAt)
         .filter(now::isBefore)
         .min(Comparator.naturalOrder())

@@ -29,6 +29,7 @@ public final class Planner {
   private final InputScope scope;
   private final PodReader pods;
   private final EnvReferenceReview references;
+  private final WebhookReview webhooks;
   private final Map<String, Set<String>> selected = new HashMap<>();
   private final Map<String, Set<String>> selectedBefore = new HashMap<>();
 
@@ -37,6 +38,7 @@ public final class Planner {
     this.namespace = operators.namespace();
     this.stored = new StoredResources(api, notices);
     this.pods = new PodReader(api, namespace, notices);
+    this.webhooks = new WebhookReview(api, namespace, notices);
     this.references = new EnvReferenceReview(api, namespace, input);
     this.cluster = new ClusterReader(api, stored, notices).read(operators, pods);
     Map<String, NodeWrightView> before = cluster.nodeWrights().all();
@@ -143,6 +145,7 @@ public final class Planner {
     found.addAll(forecast.blockers().of(view.name()));
     PlanWarnings shown = related.awaits(view) ? notices : new PlanWarnings();
     found.addAll(ReplacementReview.of(view.name(), cluster, pods, shown));
+    webhooks.check(view.name(), cluster);
     found.addAll(references.missing(view.inEffect(cluster.revisions().all().values()), log, shown));
     return found;
   }

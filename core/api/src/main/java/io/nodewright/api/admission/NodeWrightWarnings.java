@@ -2,16 +2,19 @@ package io.nodewright.api.admission;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
+import io.nodewright.api.value.Durations;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Version;
 import io.nodewright.engine.revision.PackageEdits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +45,7 @@ final class NodeWrightWarnings {
     warnings.withoutRuntimeRequired();
     warnings.eachPackage(warnings::lateInterrupt);
     warnings.zeroBudget();
+    warnings.drainConfig();
     warnings.statusSelector();
     warnings.rollbackTo();
     warnings.eachPackage(warnings::library);
@@ -134,6 +138,25 @@ final class NodeWrightWarnings {
           new Warning(
               "W10",
               "interruptionBudget.count: 0 admits no node; nothing is installed or uninstalled until it is raised"));
+    }
+  }
+
+  private void drainConfig() {
+    DrainConfig drain = write.spec().drainConfig();
+    if (drain != null
+        && Durations.parse(NullDefaults.text(drain.gracePeriod()))
+            .filter(Duration::isZero)
+            .isPresent()) {
+      found.add(
+          new Warning(
+              "W16",
+              "drainConfig.gracePeriod: 0s deletes pods by force, so stages start while their containers still run; use 1s or more, or omit it to use each pod's own"));
+    }
+    if (drain != null && !NullDefaults.flag(drain.ignoreDaemonSets(), true)) {
+      found.add(
+          new Warning(
+              "W17",
+              "drainConfig.ignoreDaemonSets: false evicts nothing, because the DaemonSet controller lets all its pods tolerate the cordon"));
     }
   }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.FieldManagers;
 import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeEdit;
@@ -16,9 +17,6 @@ import java.util.function.Predicate;
 
 /// Uses a node's `managedFields` to find out who besides the operator has cordoned it.
 public final class CordonClaims {
-  /// The operator's field manager name, which the API server derives from its user agent.
-  private static final String OPERATOR = "nodewright-operator";
-
   /// A field manager that owns one of these annotations cordoned the node for a NodeWright. That
   /// manager is either this operator or a predecessor, such as the Skyhook operator.
   private static final List<String> OWNER_RECORDS =
@@ -82,7 +80,7 @@ public final class CordonClaims {
     return disown(
         node,
         entry ->
-            !OPERATOR.equals(entry.getManager())
+            !FieldManagers.OPERATOR.equals(entry.getManager())
                 && annotations(entry).containsKey("f:" + annotation));
   }
 
@@ -101,24 +99,16 @@ public final class CordonClaims {
   }
 
   private static boolean cordons(ManagedFieldsEntry entry) {
-    return child(fields(entry), "f:spec").containsKey("f:unschedulable");
+    return FieldManagers.below(entry, "f:spec").containsKey("f:unschedulable");
   }
 
   private static boolean ours(ManagedFieldsEntry entry) {
-    return OPERATOR.equals(entry.getManager())
+    return FieldManagers.OPERATOR.equals(entry.getManager())
         || annotations(entry).keySet().stream()
             .anyMatch(key -> OWNER_RECORDS.stream().anyMatch(String.valueOf(key)::startsWith));
   }
 
   private static Map<?, ?> annotations(ManagedFieldsEntry entry) {
-    return child(child(fields(entry), "f:metadata"), "f:annotations");
-  }
-
-  private static Map<?, ?> fields(ManagedFieldsEntry entry) {
-    return entry.getFieldsV1() == null ? Map.of() : entry.getFieldsV1().getAdditionalProperties();
-  }
-
-  private static Map<?, ?> child(Map<?, ?> fields, String name) {
-    return fields.get(name) instanceof Map<?, ?> child ? child : Map.of();
+    return FieldManagers.below(entry, "f:metadata", "f:annotations");
   }
 }

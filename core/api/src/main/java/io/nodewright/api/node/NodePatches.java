@@ -77,7 +77,7 @@ public final class NodePatches {
     if (unannotated) {
       addMap(ANNOTATIONS, tests, changes);
     }
-    action.edits().forEach(edit -> addSharedEdits(edit, seen, unannotated, tests, changes));
+    action.edits().forEach(edit -> addSharedEdits(edit, action, unannotated, tests, changes));
     for (NodeEdit.Key key : NodeEdit.Key.values()) {
       String old = before.text(key);
       String wanted = after.text(key);
@@ -125,11 +125,14 @@ public final class NodePatches {
   /// Adds the operations for edits outside the NodeWright's own keys, such as cordons and taints.
   private static void addSharedEdits(
       NodeEdit edit,
-      NodeView seen,
+      PatchNode action,
       boolean unannotated,
       List<PatchOperation> tests,
       List<PatchOperation> changes) {
+    NodeView seen = action.seen();
     switch (edit) {
+      case NodeEdit.PutPendingTaint(boolean present) ->
+          TaintPatches.pending(action, present, tests, changes);
       case NodeEdit.Cordon _ -> cordon(seen, tests, changes);
       case NodeEdit.PreventScaleDown _ ->
           ScaleDownGuards.add(seen.marks().scaleDown(), unannotated, tests, changes);
@@ -253,6 +256,7 @@ public final class NodePatches {
           NodeEdit.PreventScaleDown _,
           NodeEdit.AllowScaleDown _,
           NodeEdit.PutDisruption _,
+          NodeEdit.PutPendingTaint _,
           NodeEdit.RemoveTaints _ -> {}
       case NodeEdit.Remove(var keys) -> keys.forEach(key -> after.put(key, NodeRecord.ABSENT));
     }

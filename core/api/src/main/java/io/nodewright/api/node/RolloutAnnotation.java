@@ -1,6 +1,7 @@
 package io.nodewright.api.node;
 
 import io.nodewright.api.value.Times;
+import io.nodewright.engine.snapshot.CordonRecord;
 import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.JobRetry;
 import io.nodewright.engine.snapshot.NodeOrder;
@@ -78,8 +79,20 @@ public final class RolloutAnnotation {
             time(json.path("suspended")),
             Duration.ofSeconds(Math.max(0, json.path("seconds").intValue(0))),
             time(json.path("volumesSince")),
-            time(json.path("foundFull")))
+            time(json.path("foundFull")),
+            json.path("suspensions").intValue(json.has("suspended") ? 1 : 0),
+            readCordon(json.path("cordon")))
         : DrainRecord.NONE;
+  }
+
+  private static CordonRecord readCordon(JsonNode json) {
+    return new CordonRecord(
+        json.path("restores").intValue(0),
+        time(json.path("restored")),
+        time(json.path("offered")),
+        json.path("untouched").booleanValue(false),
+        json.path("refusal").stringValue(""),
+        json.path("generation").longValue(0));
   }
 
   static Instant time(JsonNode json) {
@@ -147,8 +160,29 @@ public final class RolloutAnnotation {
       json.put("suspended", Times.text(drain.suspended()))
           .put("seconds", drain.elapsed().toSeconds());
     }
+    if (drain.suspensions() > 1) {
+      json.put("suspensions", drain.suspensions());
+    }
+    if (!drain.cordon().equals(CordonRecord.NONE)) {
+      write(drain.cordon(), json.putObject("cordon"));
+    }
     if (!drain.volumesSince().equals(Instant.EPOCH)) {
       json.put("volumesSince", Times.text(drain.volumesSince()));
+    }
+  }
+
+  private static void write(CordonRecord cordon, ObjectNode json) {
+    if (cordon.restores() > 0) {
+      json.put("restores", cordon.restores()).put("restored", Times.text(cordon.restored()));
+    }
+    if (!cordon.offered().equals(Instant.EPOCH)) {
+      json.put("offered", Times.text(cordon.offered()));
+    }
+    if (cordon.untouched()) {
+      json.put("untouched", true);
+    }
+    if (!cordon.refusal().isEmpty()) {
+      json.put("refusal", cordon.refusal()).put("generation", cordon.generation());
     }
   }
 }

@@ -31,6 +31,9 @@ public final class DrainBlockers {
               json.put("namespace", blocker.namespace());
               json.put("name", blocker.name());
               json.put("reason", blocker.reason().word());
+              if (!blocker.reason().cause().isEmpty()) {
+                json.put("cause", blocker.reason().cause());
+              }
               json.put("detail", blocker.detail());
             });
     return JSON.writeValueAsString(array);
@@ -42,7 +45,8 @@ public final class DrainBlockers {
     try {
       List<DrainBlocker> blockers = new ArrayList<>();
       for (JsonNode each : JSON.readTree(text)) {
-        Optional<BlockReason> reason = BlockReason.of(each.path("reason").stringValue(""));
+        Optional<BlockReason> reason =
+            BlockReason.of(each.path("reason").stringValue(""), each.path("cause").stringValue(""));
         if (reason.isEmpty()) {
           return List.of();
         }

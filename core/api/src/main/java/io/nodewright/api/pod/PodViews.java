@@ -12,6 +12,7 @@ import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.OperatorPodPlacement;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import java.util.TreeMap;
 public final class PodViews {
 
   private static final String MIRROR = "kubernetes.io/config.mirror";
+
+  /// The value of `system-cluster-critical`. Users' classes cannot reach it.
+  private static final int SYSTEM_PRIORITY = 2_000_000_000;
 
   private final String namespace;
 
@@ -46,7 +50,7 @@ public final class PodViews {
             spec.getNodeName(),
             new TreeMap<>(labels),
             finished(pod.getStatus()),
-            mirror(meta),
+            NullDefaults.map(meta.getAnnotations()).containsKey(MIRROR),
             PodView.tolerateCordon(
                 NullDefaults.list(spec.getTolerations()).stream().map(Tolerations::read).toList()),
             namespace.equals(meta.getNamespace())
@@ -58,16 +62,19 @@ public final class PodViews {
                 .anyMatch(each -> each.getEmptyDir() != null),
             owner(meta).map(OwnerReference::getUid).orElse(""),
             false,
-            Times.parse(meta.getDeletionTimestamp())
-                .map(
-                    due ->
-                        new PodView.Termination(
-                            due, List.copyOf(NullDefaults.list(meta.getFinalizers()))))
-                .orElse(PodView.Termination.NONE),
+            termination(meta, spec),
             claims(meta, spec),
             namespace.equals(meta.getNamespace()) && labels.containsKey(Keys.OPERATOR_POD)
                 ? OperatorPodViews.placement(spec)
                 : OperatorPodPlacement.NONE));
+  }
+
+  private static PodView.Termination termination(ObjectMeta meta, PodSpec spec) {
+    Optional<Instant> due = Times.parse(meta.getDeletionTimestamp());
+    return new PodView.Termination(
+        due.orElse(Instant.MAX),
+        due.isPresent() ? List.copyOf(NullDefaults.list(meta.getFinalizers())) : List.of(),
+        NullDefaults.number(spec.getPriority(), 0) >= SYSTEM_PRIORITY);
   }
 
   private static List<String> claims(ObjectMeta meta, PodSpec spec) {
@@ -85,12 +92,6 @@ public final class PodViews {
   static boolean finished(PodStatus status) {
     String phase = status == null ? "" : NullDefaults.text(status.getPhase());
     return phase.equals("Succeeded") || phase.equals("Failed");
-  }
-
-  private static boolean mirror(ObjectMeta meta) {
-    return NullDefaults.map(meta.getAnnotations()).containsKey(MIRROR)
-        || NullDefaults.list(meta.getOwnerReferences()).stream()
-            .anyMatch(each -> "Node".equals(each.getKind()));
   }
 
   private static Optional<OwnerReference> owner(ObjectMeta meta) {

@@ -38,7 +38,8 @@ public final class RolloutSpecs {
         onFailure(stored.onFailure(), problems),
         limit,
         NullDefaults.flag(stored.preflight(), false),
-        scheduling(stored, NullDefaults.text(spec.deploymentPolicy()), problems));
+        scheduling(stored, NullDefaults.text(spec.deploymentPolicy()), problems),
+        NullDefaults.flag(stored.taintPendingNodes(), false));
   }
 
   private static Scheduling scheduling(

@@ -135,6 +135,12 @@ public final class WatchedPods implements AutoCloseable {
   public synchronized void goes(PodRef pod) {
     evictedAt.put(pod.uid(), clock.instant());
     refused.remove(pod);
+    // The budget is letting pods go, so ask for the next ones as often as at first.
+    refused.replaceAll(
+        (other, last) ->
+            last.reason().ofBudget() && other.namespace().equals(pod.namespace())
+                ? new Refused(other, last.nodeWright(), last.message(), last.at(), last.reason(), 1)
+                : last);
     recreated.values().forEach(node -> node.evicted(pod, clock.instant()));
   }
 
@@ -144,16 +150,23 @@ public final class WatchedPods implements AutoCloseable {
     disruptionAllowed.remove(answer.pod().uid());
   }
 
-  /// Records an eviction or deletion that failed for a reason other than a PodDisruptionBudget.
-  public synchronized void failed(PodRef pod, String nodeWright, String error) {
-    Refused last = refused.get(pod);
+  /// Records an eviction or deletion that failed with an error.
+  public void failed(PodRef pod, String nodeWright, String error) {
+    refuse(pod, nodeWright, BlockReason.EVICTION_FAILED, error);
+  }
+
+  /// Records an unsuccessful eviction or deletion, and counts it if it repeats the last.
+  public synchronized void refuse(PodRef pod, String nodeWright, BlockReason reason, String cause) {
     int attempts =
-        last != null && last.reason() == BlockReason.EVICTION_FAILED ? last.attempts() + 1 : 1;
+        lastRefusal(pod).filter(last -> last.reason() == reason).map(Refused::attempts).orElse(0)
+            + 1;
     // Truncate: a webhook's message can be any length, and it is stored on the node for each pod.
-    String message = error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH));
-    stays(
-        new Refused(
-            pod, nodeWright, message, clock.instant(), BlockReason.EVICTION_FAILED, attempts));
+    String message = cause.substring(0, Math.min(cause.length(), MAX_ERROR_LENGTH));
+    stays(new Refused(pod, nodeWright, message, clock.instant(), reason, attempts));
+  }
+
+  public synchronized Optional<Refused> lastRefusal(PodRef pod) {
+    return Optional.ofNullable(refused.get(pod));
   }
 
   /// Records a successful dry-run eviction.

@@ -4,14 +4,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A NodeWright's `spec.rollout`.
 @LenientJson
-@RecordBuilder
-@RecordBuilder.Options(enableWither = false)
 public record RolloutOptions(
     @JsonPropertyDescription(
             "Numbers of nodes after which a change to packages waits for approval, such as 1 or \"25%\". A percentage of the selected nodes is rounded down, but is at least one node.")
@@ -35,7 +32,22 @@ public record RolloutOptions(
         @Nullable String nodeOrder,
     @JsonPropertyDescription(
             "A node label, such as a rack. Nodes with the same value start together, as far as the budgets allow.")
-        @Nullable String groupBy) {
+        @Nullable String groupBy,
+    @JsonPropertyDescription(
+            "Puts a PreferNoSchedule taint on the nodes that have yet to be drained, so that evicted pods move to finished nodes and are not evicted again. Defaults to false.")
+        @Nullable Boolean taintPendingNodes) {
+
+  /// Options that taint no node.
+  public RolloutOptions(
+      @Nullable List<IntOrString> pauseAt,
+      @Nullable String onFailure,
+      @Nullable Integer revisionHistoryLimit,
+      @Nullable Boolean preflight,
+      @Nullable String strategy,
+      @Nullable String nodeOrder,
+      @Nullable String groupBy) {
+    this(pauseAt, onFailure, revisionHistoryLimit, preflight, strategy, nodeOrder, groupBy, null);
+  }
 
   /// Options for batches in name order, without `preflight`.
   public RolloutOptions(

@@ -129,6 +129,21 @@ final class WarningAdmissionCases {
         "",
         "nodeSelectors: {matchLabels: {nodewright.nvidia.com/status: complete}}",
         "nodeSelectors: the label nodewright.nvidia.com/status does not reflect a NodeWright that selects by it; use priority to run after other NodeWrights");
+    addRow(
+        "W16",
+        "no grace period",
+        null,
+        "",
+        "drainConfig: {gracePeriod: 0s}",
+        "drainConfig.gracePeriod: 0s deletes pods by force");
+    addRow("W16", "a short grace period", null, "", "drainConfig: {gracePeriod: 1s}", "");
+    addRow(
+        "W17",
+        "evicting DaemonSet pods",
+        null,
+        "",
+        "drainConfig: {ignoreDaemonSets: false}",
+        "drainConfig.ignoreDaemonSets: false evicts nothing");
     addRow("W10", "count 1", null, "", "interruptionBudget: {count: 1}", "");
   }
 

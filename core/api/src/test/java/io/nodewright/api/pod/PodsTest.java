@@ -79,9 +79,9 @@ class PodsTest {
 
   @Test
   @DisplayName(
-      "a pod owned by a Node is a mirror pod, and a non-controller owner is not a controller")
+      "a Node as owner makes no mirror pod, and a non-controller owner is not a controller")
   void owners() {
-    assertTrue(VIEWS.of(pod("Node", true).build()).orElseThrow().mirror());
+    assertFalse(VIEWS.of(pod("Node", true).build()).orElseThrow().mirror());
     assertEquals(
         Controller.NONE, VIEWS.of(pod("ReplicaSet", false).build()).orElseThrow().controller());
   }

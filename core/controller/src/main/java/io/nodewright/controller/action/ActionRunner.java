@@ -39,6 +39,7 @@ public final class ActionRunner {
 
   private final ActionExecutor performer;
   private final RequestLimiter limiter;
+  private final RequestLimiter evictionSlots;
   private final Scheduler scheduler;
   private final Enqueuer queue;
   private final Consumer<RuntimeException> internalErrors;
@@ -58,6 +59,7 @@ public final class ActionRunner {
       Consumer<RuntimeException> internalErrors) {
     this.performer = performer;
     this.limiter = RequestLimiter.standard(scheduler);
+    this.evictionSlots = RequestLimiter.forEvictions(scheduler);
     this.scheduler = scheduler;
     this.queue = queue;
     this.internalErrors = internalErrors;
@@ -159,7 +161,8 @@ public final class ActionRunner {
     }
     Priority priority = new Priority(level, sequences++);
     ActionSequence sequence =
-        new ActionSequence(performer, limiter, scheduler, () -> stopping, priority, actions);
+        new ActionSequence(
+            performer, limiter, evictionSlots, scheduler, () -> stopping, priority, actions);
     running.put(target, nodeWright);
     if (actions.stream().allMatch(ActionRunner::onlyReports)) {
       reporting.add(target);

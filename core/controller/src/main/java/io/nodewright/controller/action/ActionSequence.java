@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Runs actions in order, up to the first that fails.
+/// Runs actions in order, up to the first that fails. Consecutive evictions run in parallel.
 final class ActionSequence {
 
   /// Maximum attempts at a request that gets 429 or 5xx. With back-off, they take about 9 s.
@@ -17,6 +17,7 @@ final class ActionSequence {
 
   private final ActionExecutor performer;
   private final RequestLimiter limiter;
+  private final RequestLimiter evictionSlots;
   private final Scheduler scheduler;
   private final BooleanSupplier stopping;
   private final Priority priority;
@@ -25,12 +26,14 @@ final class ActionSequence {
   ActionSequence(
       ActionExecutor performer,
       RequestLimiter limiter,
+      RequestLimiter evictionSlots,
       Scheduler scheduler,
       BooleanSupplier stopping,
       Priority priority,
       List<Action> actions) {
     this.performer = performer;
     this.limiter = limiter;
+    this.evictionSlots = evictionSlots;
     this.scheduler = scheduler;
     this.stopping = stopping;
     this.priority = priority;
@@ -41,11 +44,17 @@ final class ActionSequence {
   Result run() throws InterruptedException {
     SequenceContext context = new SequenceContext(actions);
     boolean changed = false;
-    for (Action action : actions) {
-      if (stopping.getAsBoolean()) {
-        return new Result.Failed(action, RequestFailure.NOT_LEADING);
-      }
-      Result result = performWithRetries(action, context);
+    int next = 0;
+    while (next < actions.size()) {
+      List<Action> evictions =
+          actions.stream().skip(next).takeWhile(ParallelEvictions::includes).toList();
+      Result result =
+          evictions.isEmpty()
+              ? performWithRetries(actions.get(next), context)
+              : new ParallelEvictions(
+                      scheduler, evictionSlots, priority, each -> performWithRetries(each, context))
+                  .run(evictions);
+      next += Math.max(1, evictions.size());
       switch (result) {
         case Result.Completed done -> changed |= done.changed();
         case Result.Deferred _ -> {
@@ -62,6 +71,9 @@ final class ActionSequence {
 
   private Result performWithRetries(Action action, SequenceContext context)
       throws InterruptedException {
+    if (stopping.getAsBoolean()) {
+      return new Result.Failed(action, RequestFailure.NOT_LEADING);
+    }
     for (int tries = 1; ; tries++) {
       RequestFailure failure;
       boolean limited = performer.sendsAtOnce(action);

@@ -1,6 +1,7 @@
 package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.controller.port.RequestFailure;
 
 /// Classifies the error of a create request.
 enum CreateFailure {
@@ -16,7 +17,7 @@ enum CreateFailure {
       case 409 -> EXISTS;
       // 404 means that the namespace does not exist.
       case 400, 403, 404, 413, 422 -> REFUSED;
-      default -> OTHER;
+      default -> RequestFailure.of(e).webhookDown() ? REFUSED : OTHER;
     };
   }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Names;
+import io.nodewright.api.internal.FieldManagers;
 import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.job.InspectionJobs;
 import io.nodewright.api.job.InterruptJobs;
@@ -23,10 +24,12 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.internal.shared.JobSuspension;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,6 +144,18 @@ final class JobWrites {
   Outcome note(Action.NoteOnJob action) {
     if (action.postponesTtl()) {
       return postponeTtl(action);
+    }
+    Optional<JobSuspension> asked =
+        JobSuspension.of(action.notes())
+            .filter(each -> each.manager().equals(JobSuspension.LOOK_UP));
+    if (asked.isPresent()) {
+      String manager =
+          api.get(Ref.job(namespace, action.seen().name()))
+              .map(FieldManagers::ofSuspension)
+              .orElse("");
+      return note(
+          new Action.NoteOnJob(
+              action.seen(), asked.get().withManager(manager).addTo(action.notes())));
     }
     List<Event> events = action.wantsPodRejection() ? failedCreates(action.seen()) : List.of();
     return patch(action.seen(), JobPatches.note(action, events));

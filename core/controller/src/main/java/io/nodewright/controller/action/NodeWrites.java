@@ -85,7 +85,7 @@ final class NodeWrites {
       send(action.seen(), patch, () -> NodePatches.ofUnannotated(action), context);
     } catch (KubernetesClientException e) {
       RequestFailure failure = RequestFailure.of(e);
-      if (failure.kind() == RequestFailure.Kind.REFUSED) {
+      if (failure.kind() == RequestFailure.Kind.REFUSED || failure.webhookDown()) {
         refusals.record(key, Refusal.Kind.REJECTED, "Node " + key.node(), failure.message());
       }
       throw e;

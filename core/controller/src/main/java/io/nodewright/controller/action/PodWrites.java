@@ -2,6 +2,7 @@ package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.api.internal.BudgetDenial;
 import io.nodewright.api.pod.Evictions;
 import io.nodewright.api.pod.PodViews;
 import io.nodewright.api.seen.WatchedPods;
@@ -13,6 +14,7 @@ import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
@@ -31,7 +33,11 @@ final class PodWrites {
 
   private static final Logger LOG = LoggerFactory.getLogger(PodWrites.class);
 
+  /// A denial that stays the same is explained again after this many attempts.
+  private static final int EXPLAIN_EVERY = 10;
+
   private final KubeApi api;
+  private final BudgetReads budgets;
   private final String namespace;
   private final PodViews views;
   private final WatchedPods pods;
@@ -41,6 +47,7 @@ final class PodWrites {
   PodWrites(
       KubeApi api, String namespace, WatchedPods pods, EventWriter events, InstantSource clock) {
     this.api = api;
+    this.budgets = new BudgetReads(api);
     this.namespace = namespace;
     this.views = new PodViews(namespace);
     this.pods = pods;
@@ -80,13 +87,17 @@ final class PodWrites {
     PodRef pod = check.pod();
     try {
       api.evict(Evictions.dryRun(pod));
-      pods.allowed(pod);
-      return Outcome.DONE;
+      Optional<BudgetDenial> denial = budgets.whileRebooting(pod, check.rebooting());
+      if (denial.isEmpty()) {
+        pods.allowed(pod);
+        return Outcome.DONE;
+      }
+      pods.refuse(pod, check.nodeWright().name(), denial.get().reason(), denial.get().detail());
     } catch (KubernetesClientException e) {
       recordError(new EvictionTarget(pod, check.node(), check.nodeWright()), e);
-      return new Outcome.Deferred(
-          "the dry-run eviction of %s did not succeed".formatted(pod.shown()));
     }
+    return new Outcome.Deferred(
+        "the dry-run eviction of %s did not succeed".formatted(pod.shown()));
   }
 
   /// A pod, its node, and the NodeWright that drains it.
@@ -110,11 +121,14 @@ final class PodWrites {
     }
     Optional<String> budget = Evictions.refusedByBudget(e.getCode(), e.getStatus());
     if (budget.isPresent()) {
-      pods.stays(
-          new Refused(target.pod(), target.nodeWright().name(), budget.get(), clock.instant()));
+      recordDenial(target, budget.get());
       return Outcome.DONE;
     }
     String message = RequestFailure.of(e).message();
+    if (e.getCode() == 429) {
+      pods.refuse(target.pod(), target.nodeWright().name(), BlockReason.EVICTION_DEFERRED, message);
+      return Outcome.DONE;
+    }
     LOG.atWarn()
         .addKeyValue("nodewright", target.nodeWright().name())
         .addKeyValue("node", target.node().name())
@@ -128,5 +142,20 @@ final class PodWrites {
             clock.instant()));
     pods.failed(target.pod(), target.nodeWright().name(), message);
     return Outcome.DONE;
+  }
+
+  private void recordDenial(EvictionTarget target, String message) {
+    PodRef pod = target.pod();
+    String name = target.nodeWright().name();
+    Optional<Refused> same =
+        pods.lastRefusal(pod)
+            .filter(last -> last.reason().ofBudget() && last.attempts() % EXPLAIN_EVERY != 0)
+            .filter(last -> last.message().startsWith(message.replaceFirst("\\.$", "")));
+    if (same.isPresent()) {
+      pods.refuse(pod, name, same.get().reason(), same.get().message());
+    } else {
+      BudgetDenial denial = budgets.explain(pod);
+      pods.refuse(pod, name, denial.reason(), denial.after(message));
+    }
   }
 }

@@ -39,6 +39,15 @@ final class RequestLimiter {
         scheduler, IN_FLIGHT, new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST));
   }
 
+  /// The share of the requests that evictions may take. Behind a hanging webhook, they would
+  /// otherwise hold up all other writes.
+  static RequestLimiter forEvictions(Scheduler scheduler) {
+    return new RequestLimiter(
+        scheduler,
+        IN_FLIGHT * 3 / 4,
+        new TokenBucket(scheduler::nanoTime, Integer.MAX_VALUE, Integer.MAX_VALUE));
+  }
+
   /// Waits for a permit to send one request. Unless this throws, the caller must call [#release].
   void acquire(Priority priority) throws InterruptedException {
     Waiter self = new Waiter(priority, new CompletableFuture<>());

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.LabelPatches;
+import io.nodewright.api.node.TaintPatches;
 import io.nodewright.api.pod.OperatorPodViews;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.KubeApi;
@@ -15,8 +16,10 @@ import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.shared.PendingTaint;
 import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.labels.OperatorFallback;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
@@ -33,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /// Corrects, in the background, the node labels that all NodeWrights share. Rollouts normally set
 /// them. This loop covers a deleted or disabled NodeWright, a deselected node and an edited label.
 /// It also stops fallback replicas (extra operator pods run during a drain) that are no longer
-/// needed.
+/// needed, and removes the taints of NodeWrights that went without their finalizer.
 public final class NodeLabelLoop {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLabelLoop.class);
 
@@ -108,6 +111,11 @@ public final class NodeLabelLoop {
     for (String name : snapshot.nodes().keySet()) {
       succeeded &= summarize(snapshot, name);
     }
+    for (NodeView node : snapshot.nodes().values()) {
+      List<Taint> orphaned = PendingTaint.orphaned(node, snapshot.nodeWrights().keySet());
+      succeeded &=
+          orphaned.isEmpty() || send(node.name(), TaintPatches.removePending(node, orphaned));
+    }
     if (snapshot.nodes().values().stream().anyMatch(OperatorFallback::isOn)) {
       succeeded &= stopFallbacks();
       wake(); // poll, because the operator's pods are not watched
@@ -158,6 +166,10 @@ public final class NodeLabelLoop {
             Objects.requireNonNull(snapshot.nodes().get(name)),
             edit,
             snapshot.nodeWrights().keySet());
+    return send(name, patch);
+  }
+
+  private boolean send(String name, JsonPatch patch) {
     try {
       caches.nodes().write(() -> api.patch(Ref.node(name), PatchType.JSON, patch.json()));
       written.run();

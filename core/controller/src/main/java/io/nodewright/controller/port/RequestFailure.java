@@ -45,6 +45,12 @@ public record RequestFailure(Kind kind, String message, Duration retryAfter) {
     return new RequestFailure(kind(e.getCode(), message, status), message, retryAfter(status));
   }
 
+  /// Whether an admission webhook could not be reached, which the API server reports as its own
+  /// error.
+  public boolean webhookDown() {
+    return kind == Kind.BUSY && message.contains("failed calling webhook");
+  }
+
   /// Whether the same request may succeed when the API server has recovered.
   public boolean mayBeOverload() {
     return kind == Kind.BUSY || kind == Kind.UNANSWERED;

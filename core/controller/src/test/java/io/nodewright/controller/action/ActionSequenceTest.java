@@ -140,6 +140,7 @@ class ActionSequenceTest {
     return new ActionSequence(
             cluster,
             RequestLimiter.standard(new SystemScheduler()),
+            RequestLimiter.forEvictions(new SystemScheduler()),
             TestSchedulers.recordingSleeps(sleeps),
             stopping::get,
             new Priority(Priority.Level.IN_PROGRESS, 0),

@@ -144,6 +144,16 @@ class PodWritesTest {
     assertEquals("{spec.nodeName=n1} {}", server.requests().getFirst().body());
   }
 
+  @Test
+  void aWebhooksTryAgainIsAWaitWithoutAWarning() {
+    server.refuses(EVICTION, refusal(429, "the guest is being migrated"));
+
+    writes.evict(eviction(Duration.ZERO));
+
+    assertEquals(BlockReason.EVICTION_DEFERRED, watched.lastRefusal(WEB).orElseThrow().reason());
+    assertEquals(1, server.requests().size());
+  }
+
   private List<PodView> onNode() {
     return watched.seen().onNodes().getOrDefault("n1", List.of());
   }

@@ -141,7 +141,20 @@ public sealed interface Action {
 
   /// Checks with a dry-run eviction whether a pod may be disrupted. A denial or an error is
   /// recorded and ends the action sequence.
-  record CheckEviction(PodRef pod, NodeView node, NodeWrightView nodeWright) implements Action {}
+  ///
+  /// @param rebooting other nodes whose pods must not count as healthy, although they may seem so
+  record CheckEviction(PodRef pod, NodeView node, NodeWrightView nodeWright, List<String> rebooting)
+      implements Action {
+
+    public CheckEviction {
+      rebooting = List.copyOf(rebooting);
+    }
+
+    /// A check while no other node reboots.
+    public CheckEviction(PodRef pod, NodeView node, NodeWrightView nodeWright) {
+      this(pod, node, nodeWright, List.of());
+    }
+  }
 
   /// Deletes a Job with foreground propagation. Precondition: its UID.
   record DeleteJob(JobFacts seen, String why) implements Action {}

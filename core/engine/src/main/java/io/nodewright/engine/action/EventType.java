@@ -85,6 +85,10 @@ public enum EventType {
   CORDONED(Type.NORMAL, On.NODE, "Cordon", "Cordon"),
   /// A NodeWright releases its cordon.
   UNCORDONED(Type.NORMAL, On.NODE, "Cordon", "Uncordon"),
+  /// Someone else uncordoned the node early, and the operator cordons it again.
+  CORDON_RESTORED(Type.WARNING, On.BOTH, "Cordon", "CordonRestored"),
+  /// A drained node is released unchanged, because its first stage cannot start.
+  START_REFUSED(Type.WARNING, On.BOTH, "Cordon", "StartRefused"),
   /// Someone else had already cordoned the node, so it stays cordoned afterwards.
   EXTERNAL_CORDON(Type.NORMAL, On.NODE, "Cordon", "ExternalCordon"),
   /// The NodeWright that cordoned the node no longer exists.

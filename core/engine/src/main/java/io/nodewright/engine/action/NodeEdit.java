@@ -88,6 +88,9 @@ public sealed interface NodeEdit {
     }
   }
 
+  /// Adds or removes the taint `pending_<name>`.
+  record PutPendingTaint(boolean present) implements NodeEdit {}
+
   /// Sets the annotation `rebooted_<name>`, so that reapplied packages do not reboot the node
   /// again.
   ///

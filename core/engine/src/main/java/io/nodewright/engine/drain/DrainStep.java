@@ -11,7 +11,7 @@ import java.util.Optional;
 /// The next step in draining a node that is cordoned and has no protected pods left.
 public sealed interface DrainStep {
 
-  /// How long a node's evictions back off after a PodDisruptionBudget has denied one.
+  /// The longest back-off of an eviction that was denied.
   Duration PAUSE = Duration.ofSeconds(30);
 
   /// No pod is left to remove, so stages may start.
@@ -38,8 +38,7 @@ public sealed interface DrainStep {
     }
   }
 
-  /// Repeat the dry-run evictions of pods that tolerate the cordon, to see whether their
-  /// PodDisruptionBudgets now allow the reboot.
+  /// Send dry-run evictions, to see whether PodDisruptionBudgets now allow the drain or the reboot.
   record Checks(Instant since, List<PodRef> pods, List<DrainBlocker> by) implements DrainStep {
     public Checks {
       pods = List.copyOf(pods);
@@ -62,7 +61,7 @@ public sealed interface DrainStep {
     }
   }
 
-  /// An eviction was recently denied or failed, so the drain backs off.
+  /// Each pod that could go now was recently refused, so the drain backs off.
   record Pauses(Instant since, List<DrainBlocker> by, Instant until) implements DrainStep {
     public Pauses {
       by = List.copyOf(by);
@@ -110,11 +109,23 @@ public sealed interface DrainStep {
   /// @param startText the `drainStart_<name>` annotation, which may be absent or invalid
   /// @param recorded the blockers in this NodeWright's `drainBlocked_<name>` annotation
   /// @param refused unsuccessful evictions on this node, by any NodeWright
+  /// @param blockersFirst whether the other pods wait until the known blockers can go
   record Facts(
       Collection<PodView> pods,
       String startText,
       Collection<DrainBlocker> recorded,
-      Collection<Refused> refused) {
+      Collection<Refused> refused,
+      boolean blockersFirst) {
+
+    /// The facts of a first attempt, which asks for all pods.
+    public Facts(
+        Collection<PodView> pods,
+        String startText,
+        Collection<DrainBlocker> recorded,
+        Collection<Refused> refused) {
+      this(pods, startText, recorded, refused, false);
+    }
+
     public Facts {
       pods = List.copyOf(pods);
       recorded = List.copyOf(recorded);
@@ -142,12 +153,20 @@ public sealed interface DrainStep {
                       .findFirst());
     }
 
-    /// The end of the node's back-off; empty if evictions may be tried now.
-    Optional<Instant> pausesUntil(Instant now) {
+    /// The end of the pod's back-off; empty if its eviction may be tried now.
+    Optional<Instant> pausesUntil(PodRef pod, Instant now) {
       return refused.stream()
+          .filter(answer -> answer.pod().equals(pod))
           .map(Refused::retryAt)
           .max(Comparator.naturalOrder())
           .filter(until -> until.isAfter(now));
+    }
+
+    /// When the first of these pods may be tried again; empty if none backs off.
+    Optional<Instant> pausesUntil(List<PodRef> all, Instant now) {
+      return all.stream()
+          .flatMap(pod -> pausesUntil(pod, now).stream())
+          .min(Comparator.naturalOrder());
     }
   }
 
@@ -169,12 +188,6 @@ public sealed interface DrainStep {
     if (!pods.blocks().isEmpty()) {
       return new Held(since, all);
     }
-    Optional<Instant> until = facts.pausesUntil(now);
-    if (!unresolved.isEmpty() && until.isPresent()) {
-      return new Pauses(since, unresolved, until.get());
-    }
-    return pods.evict().isEmpty() && pods.delete().isEmpty()
-        ? new Awaits(since, pods.awaited())
-        : new Call(since, pods.evict(), pods.delete(), pods.awaited(), unresolved);
+    return new NextEvictions(facts, pods, unresolved, since, now).step();
   }
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 ///
 /// @param finished whether its phase is `Succeeded` or `Failed`
 /// @param mirror whether it mirrors a static pod: it has the annotation
-///   `kubernetes.io/config.mirror` or an owner of kind `Node`
+///   `kubernetes.io/config.mirror`
 /// @param staysOnCordoned whether it tolerates the cordon's taint; see [#tolerateCordon]
 /// @param ofPackage whether it is a package pod, judging by its namespace and labels
 /// @param emptyDir whether it has an `emptyDir` volume
@@ -73,10 +73,17 @@ public record PodView(
         OperatorPodPlacement.NONE);
   }
 
-  /// A pod's pending deletion.
+  /// A pod's pending deletion, and its place in the order of shutdown.
   ///
   /// @param due `metadata.deletionTimestamp`, the end of the grace period
-  public record Termination(Instant due, List<String> finalizers) {
+  /// @param critical whether it has one of the two system priority classes
+  public record Termination(Instant due, List<String> finalizers, boolean critical) {
+
+    /// The deletion of an ordinary pod.
+    public Termination(Instant due, List<String> finalizers) {
+      this(due, finalizers, false);
+    }
+
     /// No deletion has been observed.
     public static final Termination NONE = new Termination(Instant.MAX, List.of());
 
@@ -155,6 +162,17 @@ public record PodView(
   /// Whether this is a workload pod that a drain leaves running only because it tolerates cordons.
   public boolean tolerantWorkload() {
     return workload() && staysOnCordoned && !terminating;
+  }
+
+  /// Whether this is such a pod that is shutting down.
+  public boolean tolerantAndTerminating() {
+    return workload() && staysOnCordoned && !termination.due().equals(Instant.MAX);
+  }
+
+  /// Whether a drain removes it after the ordinary pods. The operator's own pod does not wait,
+  /// because the drain gives it only two minutes from the start.
+  public boolean drainedLast() {
+    return termination.critical() && !ofOperator();
   }
 
   public boolean ofOperator() {

@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 /// @param delete deleted, bypassing their PodDisruptionBudgets
 /// @param blocked pods that `drainConfig` forbids removing
 /// @param blocks the reasons for `blocked`
+/// @param last the critical pods that stay for now, because other pods may need them to shut down
 record PodsToRemove(
     List<PodRef> evict,
     List<PodRef> delete,
     List<PodRef> awaited,
     List<PodRef> blocked,
-    List<DrainBlocker> blocks) {
+    List<DrainBlocker> blocks,
+    List<PodRef> last) {
 
   PodsToRemove {
     evict = List.copyOf(evict);
@@ -50,7 +52,18 @@ record PodsToRemove(
         List.copyOf(delete),
         List.copyOf(awaited),
         List.copyOf(blocked),
-        List.copyOf(blocks));
+        List.copyOf(blocks),
+        last(pods, settings));
+  }
+
+  private static List<PodRef> last(Collection<PodView> pods, DrainSettings settings) {
+    List<PodView> leaving =
+        pods.stream()
+            .filter(pod -> !(PodClass.of(pod, settings) instanceof PodClass.Ignored))
+            .toList();
+    return leaving.stream().allMatch(PodView::drainedLast)
+        ? List.of()
+        : leaving.stream().filter(PodView::drainedLast).map(PodView::ref).toList();
   }
 
   List<PodRef> remaining() {
@@ -68,7 +81,7 @@ record PodsToRemove(
             evict.stream().flatMap(pod -> facts.blocker(pod, nodeWright).stream()),
             delete.stream()
                 .flatMap(pod -> facts.blocker(pod, nodeWright).stream())
-                .filter(blocker -> blocker.reason() != BlockReason.POD_DISRUPTION_BUDGET))
+                .filter(blocker -> !blocker.reason().ofBudget()))
         .sorted()
         .toList();
   }

@@ -17,11 +17,19 @@ public record Refused(
     this(pod, nodeWright, message, at, BlockReason.POD_DISRUPTION_BUDGET, 1);
   }
 
-  /// When to retry. A PodDisruptionBudget may allow the eviction at any moment, so denials use a
-  /// fixed delay; errors back off from two seconds.
+  /// When to retry. A denial may end at any moment, so it is first retried as often as `kubectl
+  /// drain` does, and every 30 seconds after a quarter of an hour. Errors back off from two
+  /// seconds.
   public Instant retryAt() {
     return switch (reason) {
-      case POD_DISRUPTION_BUDGET, UNMANAGED_POD, EMPTY_DIR_DATA -> at.plus(DrainStep.PAUSE);
+      case POD_DISRUPTION_BUDGET,
+          BUDGET_SYNC_FAILED,
+          BUDGET_POD_NOT_READY,
+          BUDGET_OTHER_REBOOT,
+          EVICTION_DEFERRED,
+          UNMANAGED_POD,
+          EMPTY_DIR_DATA ->
+          at.plusSeconds(Math.clamp(attempts / 2, 5, DrainStep.PAUSE.toSeconds()));
       case EVICTION_FAILED ->
           at.plusSeconds(Math.min(1L << Math.min(attempts, 30), MAX_BACKOFF.toSeconds()));
       case POD_RECREATED -> at.plus(RECREATED_PAUSE);

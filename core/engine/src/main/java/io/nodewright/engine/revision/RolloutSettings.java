@@ -11,7 +11,18 @@ public record RolloutSettings(
     OnFailure onFailure,
     int historyLimit,
     boolean preflight,
-    Scheduling scheduling) {
+    Scheduling scheduling,
+    boolean taintPendingNodes) {
+
+  /// Settings that taint no node.
+  public RolloutSettings(
+      List<PauseStep> pauseAt,
+      OnFailure onFailure,
+      int historyLimit,
+      boolean preflight,
+      Scheduling scheduling) {
+    this(pauseAt, onFailure, historyLimit, preflight, scheduling, false);
+  }
 
   /// Settings for batches in name order.
   public RolloutSettings(

@@ -13,11 +13,22 @@ import java.time.Instant;
 ///   [Instant#EPOCH]
 /// @param foundFull when the node proved to have no room for an inspection; otherwise
 ///   [Instant#EPOCH]
+/// @param suspensions how many maintenance windows have closed mid-drain
 public record DrainRecord(
-    boolean serving, Instant suspended, Duration elapsed, Instant volumesSince, Instant foundFull) {
+    boolean serving,
+    Instant suspended,
+    Duration elapsed,
+    Instant volumesSince,
+    Instant foundFull,
+    int suspensions,
+    CordonRecord cordon) {
+
+  /// Some budgets allow an eviction only once the node's other pods have gone, as Longhorn's do.
+  private static final int FULL_ATTEMPT_EVERY = 4;
+
   /// The record of a node that has room.
   public DrainRecord(boolean serving, Instant suspended, Duration elapsed, Instant volumesSince) {
-    this(serving, suspended, elapsed, volumesSince, Instant.EPOCH);
+    this(serving, suspended, elapsed, volumesSince, Instant.EPOCH, 0, CordonRecord.NONE);
   }
 
   public static final DrainRecord NONE =
@@ -29,16 +40,18 @@ public record DrainRecord(
   }
 
   public DrainRecord withServing(boolean inService) {
-    return new DrainRecord(inService, suspended, elapsed, volumesSince, foundFull);
+    return new DrainRecord(
+        inService, suspended, elapsed, volumesSince, foundFull, suspensions, cordon);
   }
 
-  /// A copy with other values for [#suspended] and [#elapsed].
+  /// A copy with one more suspension, or with none if `at` is [Instant#EPOCH].
   public DrainRecord withSuspension(Instant at, Duration total) {
-    return new DrainRecord(serving, at, total, volumesSince, foundFull);
+    int count = at.equals(Instant.EPOCH) ? 0 : suspensions + 1;
+    return new DrainRecord(serving, at, total, volumesSince, foundFull, count, cordon);
   }
 
   public DrainRecord withVolumesSince(Instant start) {
-    return new DrainRecord(serving, suspended, elapsed, start, foundFull);
+    return new DrainRecord(serving, suspended, elapsed, start, foundFull, suspensions, cordon);
   }
 
   /// Whether the node is drained before its inspections, which have no room otherwise.
@@ -47,6 +60,16 @@ public record DrainRecord(
   }
 
   public DrainRecord withFoundFull(Instant at) {
-    return new DrainRecord(serving, suspended, elapsed, volumesSince, at);
+    return new DrainRecord(serving, suspended, elapsed, volumesSince, at, suspensions, cordon);
+  }
+
+  /// Whether this attempt evicts nothing until the blockers of the previous one can go.
+  public boolean blockersFirst() {
+    return suspensions % FULL_ATTEMPT_EVERY != 0;
+  }
+
+  public DrainRecord withCordon(CordonRecord changed) {
+    return new DrainRecord(
+        serving, suspended, elapsed, volumesSince, foundFull, suspensions, changed);
   }
 }

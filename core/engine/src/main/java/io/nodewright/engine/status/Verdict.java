@@ -104,10 +104,9 @@ public record Verdict(
     WAITS_FOR_PROTECTED_PODS("NonInterruptPodsRunning", Severity.HELD, Category.DRAIN),
     /// Pods are being evicted.
     DRAINING("Draining", Severity.ROUTINE, Category.DRAIN),
-    /// An eviction was denied, or `drainConfig` protects a pod. Relax the PodDisruptionBudget, or
-    /// remove the pod.
+    /// An eviction was denied, or `drainConfig` protects a pod. See the cause that it quotes.
     DRAIN_BLOCKED("DrainBlocked", Severity.BLOCKED, Category.DRAIN),
-    /// Pods remain after `drainConfig.timeout`. Remove them, or raise the timeout.
+    /// Pods remain after `drainConfig.timeout`. Wait for them, move them, or raise the timeout.
     DRAIN_TIMED_OUT("DrainTimeout", Severity.FAILED, Category.DRAIN),
     /// An interrupt is due or running on the node.
     WAITS_FOR_INTERRUPT("Interrupt", Severity.ROUTINE, Category.STAGE),
@@ -233,7 +232,17 @@ public record Verdict(
     /// does so.
     JOB_BACK_OFF("JobBackOff", Severity.BLOCKED, Category.STAGE),
     /// The `drainDelay` of a MaintenancePolicy has not passed.
-    DRAIN_DELAY("DrainDelay", Severity.ROUTINE, Category.DRAIN);
+    DRAIN_DELAY("DrainDelay", Severity.ROUTINE, Category.DRAIN),
+    /// Something keeps uncordoning the node. Stop it, or run `kubectl nodewright node ignore`.
+    CORDON_LIFTED("CordonLifted", Severity.BLOCKED, Category.DRAIN),
+    /// The finished node stays cordoned for up to 30 seconds, for the next NodeWright.
+    CORDON_HANDOVER("CordonHandover", Severity.ROUTINE, Category.DRAIN),
+    /// A drained node was released, because its first stage was refused for ten minutes. Fix the
+    /// cause, then edit the NodeWright, or pause and resume it.
+    START_REFUSED("StartRefused", Severity.BLOCKED, Category.STAGE, WaitStartScope.ROLLOUT),
+    /// Another controller keeps suspending the Job. Exclude the operator's namespace from that
+    /// batch queue.
+    JOB_SUSPENDED("JobSuspended", Severity.BLOCKED, Category.STAGE);
 
     private final String word;
     private final Severity severity;

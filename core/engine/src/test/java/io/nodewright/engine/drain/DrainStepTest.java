@@ -75,12 +75,16 @@ class DrainStepTest {
             given(aPod("web"), aPod("bare").bare()).started().withoutForce(),
             new DrainStep.Held(START, List.of(BARE_BLOCKED))),
         arguments(
-            "after a denied eviction the drain backs off for 30 seconds",
-            given(aPod("other"), aPod("web")).started().refused("web", "nw", -28),
+            "after a denied eviction the pod backs off for 5 seconds",
+            given(aPod("web")).started().refused("web", "nw", -3),
             new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(2))),
         arguments(
-            "after 30 seconds the eviction is retried, and the blocker stays recorded meanwhile",
-            given(aPod("web")).started().refused("web", "nw", -30),
+            "one pod's back-off does not delay another",
+            given(aPod("other"), aPod("web")).started().refused("web", "nw", -3),
+            new DrainStep.Call(START, refs("other"), List.of(), List.of(), List.of(WEB_BLOCKED))),
+        arguments(
+            "after 5 seconds the eviction is retried, and the blocker stays recorded meanwhile",
+            given(aPod("web")).started().refused("web", "nw", -5),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of(WEB_BLOCKED))),
         arguments(
             "the node is drained as soon as the blocking pod is gone",
@@ -100,11 +104,8 @@ class DrainStepTest {
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of(WEB_BLOCKED))),
         arguments(
             "with a recorded blocker, another NodeWright's denied eviction also causes a back-off",
-            given(aPod("other"), aPod("web"))
-                .started()
-                .recorded(WEB_BLOCKED)
-                .refused("other", "nw2", -5),
-            new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(25))),
+            given(aPod("web")).started().recorded(WEB_BLOCKED).refused("web", "nw2", -1),
+            new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(4))),
         arguments(
             "a terminating pod is no longer a blocker",
             given(aPod("web").terminating()).started().refused("web", "nw", -5),

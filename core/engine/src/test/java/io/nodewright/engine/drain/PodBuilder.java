@@ -91,6 +91,11 @@ public final class PodBuilder {
     return this;
   }
 
+  public PodBuilder critical() {
+    termination = new PodView.Termination(termination.due(), termination.finalizers(), true);
+    return this;
+  }
+
   public PodBuilder deletedAt(Instant due, String... finalizers) {
     termination = new PodView.Termination(due, List.of(finalizers));
     return terminating();

@@ -9,9 +9,11 @@ import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.NodePicker;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.Scheduling;
+import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -213,8 +215,8 @@ public final class NodeQueue implements NodePicker {
     return member(position) ? Progress.ADMITTED : Progress.UNTOUCHED;
   }
 
-  /// Whether another NodeWright has taken the node out of service and is waiting for its turn. A
-  /// node with protected pods gains nothing from going first.
+  /// Whether another NodeWright has taken the node out of service and waits for its turn or for
+  /// this one. A node with protected pods gains nothing from going first.
   private boolean waitsCordoned(int position) {
     NodeContext node = scope.nodes().value(position);
     NodeView view = node.node();
@@ -223,7 +225,13 @@ public final class NodeQueue implements NodePicker {
         && cost(position) != DisruptionCost.PROTECTED
         && node.drain().heldBy().isEmpty()
         && view.cordon(scope.context().name()).others().stream()
-            .anyMatch(other -> view.record(other).statusText().equals(Status.WAITING.word()));
+            .map(view::record)
+            .anyMatch(NodeQueue::waitsOrHandsOver);
+  }
+
+  private static boolean waitsOrHandsOver(NodeRecord other) {
+    return other.statusText().equals(Status.WAITING.word())
+        || !other.rollout().value().drain().cordon().offered().equals(Instant.EPOCH);
   }
 
   private DisruptionCost cost(int position) {

@@ -61,6 +61,7 @@ public final class AdmissionChecks {
             AdmissionChecks::predecessorsComplete,
             notHeldBy(Reason.POLICY_MISSING, Effect.SKIP, context));
     List<AdmissionCheck> all = new ArrayList<>(checks);
+    RefusedStartCheck.of(scope).ifPresent(all::add);
     if (PreflightChecks.apply(context)) {
       all.add(PreflightChecks.notFailed(scope));
     }

@@ -39,9 +39,12 @@ public final class DisruptiveWork {
   /// Package records cannot show this, because a rerun or uninstall marks its record as in progress
   /// even before the drain.
   public static boolean begun(NodeContext node) {
-    return node.node().unschedulable()
-        && (node.rollout().disrupting()
-            || node.ownJobs().stream().anyMatch(job -> disrupts(node, job)));
+    return node.node().unschedulable() && (node.rollout().disrupting() || jobRuns(node));
+  }
+
+  /// Whether such a stage has a Job whose result is still to come.
+  public static boolean jobRuns(NodeContext node) {
+    return node.ownJobs().stream().anyMatch(job -> disrupts(node, job));
   }
 
   private static boolean disrupts(NodeContext node, JobFacts job) {

@@ -94,14 +94,18 @@ public final class DrainReadiness {
     return waitingPackages;
   }
 
+  /// The node's pods; empty unless they are being watched.
+  public List<PodView> pods() {
+    return context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of());
+  }
+
   /// The pods matching `podNonInterruptLabels`, which must finish before the node is drained.
   public List<PodRef> heldBy() {
     LabelSelector selector = context.view().spec().protectedPods();
     if (!needed() || selector.empty()) {
       return List.of();
     }
-    List<PodView> pods =
-        new ArrayList<>(context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()));
+    List<PodView> pods = new ArrayList<>(pods());
     watchedProtectedPods()
         .ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
     return ProtectedPods.holding(selector, pods);
@@ -120,7 +124,7 @@ public final class DrainReadiness {
   private QuietStep next() {
     CordonFacts holders = node.node().cordon(context.name());
     CordonStep cordon = CordonStep.of(holders);
-    if (!cordon.holds()) {
+    if (!cordon.holds() || ContestedCordon.of(node).unproven()) {
       return new QuietStep.Cordons(cordon);
     }
     List<PodRef> heldBy = heldBy();
@@ -159,11 +163,13 @@ public final class DrainReadiness {
             pods,
             startText(),
             node.record().drainBlocked(),
-            context.snapshot().pods().refused().getOrDefault(node.name(), List.of()));
+            context.snapshot().pods().refused().getOrDefault(node.name(), List.of()),
+            node.rollout().drain().blockersFirst());
     DrainSettings settings = context.view().spec().drain();
     DrainStep drain = DrainStep.of(facts, context.name(), settings, context.now());
     return drain instanceof DrainStep.Drained
             && waitingPackages.stream().anyMatch(this::needsReboot)
+            && node.ownJobs().stream().noneMatch(OtherReboots::reboots)
         ? TolerantPods.step(facts, context.name(), settings, context.now())
         : drain;
   }
@@ -267,7 +273,7 @@ public final class DrainReadiness {
 
   /// Terminating pods that the drain waits for, sorted.
   public List<PodView> terminating() {
-    return context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
+    return pods().stream()
         .filter(pod -> PodClass.of(pod, context.view().spec().drain()) instanceof PodClass.Awaited)
         .sorted(Comparator.comparing(PodView::ref))
         .toList();
@@ -279,7 +285,7 @@ public final class DrainReadiness {
   }
 
   public List<PodRef> operatorPods() {
-    return context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
+    return pods().stream()
         .filter(pod -> pod.ofOperator() && !pod.finished())
         .map(PodView::ref)
         .toList();

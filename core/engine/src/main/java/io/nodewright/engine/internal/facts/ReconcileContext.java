@@ -53,6 +53,7 @@ public final class ReconcileContext {
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
   private final List<Reason> holds = new ArrayList<>();
+  private final SortedMap<String, ReconcileContext> others = new TreeMap<>();
 
   public ReconcileContext(FleetSnapshot snapshot, NodeWrightView view, Instant now) {
     this.snapshot = snapshot;
@@ -100,6 +101,11 @@ public final class ReconcileContext {
       }
     }
     return targets.earlierInterrupts().values().stream().anyMatch(Interrupt.Of.class::isInstance);
+  }
+
+  /// The context of another NodeWright in the same snapshot.
+  public ReconcileContext of(NodeWrightView other) {
+    return others.computeIfAbsent(other.name(), _ -> new ReconcileContext(snapshot, other, now));
   }
 
   public FleetSnapshot snapshot() {

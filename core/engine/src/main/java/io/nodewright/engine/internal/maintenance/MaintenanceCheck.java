@@ -197,11 +197,14 @@ public final class MaintenanceCheck implements AdmissionCheck {
   /// Whether the node's slot is `WORKING`. Earlier versions of the operator recorded the start of
   /// work only in this way.
   private static boolean slotRecordsStart(NodeContext node) {
-    return node.context().snapshot().maintenancePolicies().values().stream()
-        .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
-        .anyMatch(
-            slot ->
-                slot.phase() == Phase.WORKING && slot.nodeWright().equals(node.context().name()));
+    // The slot may have missed a short uncordon, which ends the work's claim to the node.
+    return node.rollout().drain().cordon().restores() == 0
+        && node.context().snapshot().maintenancePolicies().values().stream()
+            .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
+            .anyMatch(
+                slot ->
+                    slot.phase() == Phase.WORKING
+                        && slot.nodeWright().equals(node.context().name()));
   }
 
   static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {

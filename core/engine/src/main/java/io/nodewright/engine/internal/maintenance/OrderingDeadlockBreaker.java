@@ -77,9 +77,7 @@ public final class OrderingDeadlockBreaker {
     return snapshot.nodeWrights().values().stream()
         .filter(other -> other.place().compareTo(context.view().place()) < 0)
         .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
-        .map(
-            other ->
-                new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()));
+        .map(other -> new NodeContext(context.of(other), node.node()));
   }
 
   private static boolean finishedHere(NodeContext earlier) {

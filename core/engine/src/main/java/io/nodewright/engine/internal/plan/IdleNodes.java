@@ -39,7 +39,12 @@ public final class IdleNodes {
 
   /// Published waits that are retried without end, and so never become a failure.
   private static final Set<Reason> REJECTIONS =
-      EnumSet.of(Reason.POD_REJECTED, Reason.REFUSED, Reason.JOB_BACK_OFF);
+      EnumSet.of(
+          Reason.POD_REJECTED,
+          Reason.REFUSED,
+          Reason.JOB_BACK_OFF,
+          Reason.JOB_SUSPENDED,
+          Reason.CORDON_LIFTED);
 
   private final ReconcileContext context;
   private final SortedMap<String, String> timers = new TreeMap<>();

@@ -10,11 +10,16 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.facts.RejectedRequests;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
+import io.nodewright.engine.internal.plan.drain.CordonHandover;
 import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
 import io.nodewright.engine.internal.plan.drain.DrainPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
+import io.nodewright.engine.internal.plan.drain.PendingTaintPlanner;
+import io.nodewright.engine.internal.plan.drain.Recordon;
+import io.nodewright.engine.internal.plan.drain.RefusedStartPlanner;
 import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionExpiry;
@@ -39,6 +44,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.CordonRecord;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
@@ -150,6 +156,7 @@ public final class NodePlanner {
     new InspectionPlanner(node, work, admission, shared.configDelivery()).run();
     InspectionExpiry.run(node, work, admission.turn(), shared.repairRound());
     new JobBackOff(node, work).finish();
+    RefusedStartPlanner.run(node, work);
     if (node.context().metadataStale(node.name())) {
       work.metadata();
     }
@@ -203,8 +210,12 @@ public final class NodePlanner {
     boolean over =
         settled
             || RolloutNodes.releasedByDeletion(node)
-            || admission.holds().has(Admission.HoldOption.RELEASE_CORDON);
-    if (over && !node.health().keepsCordon() && node.allows(Activity.UNCORDON)) {
+            || (admission.holds().has(Admission.HoldOption.RELEASE_CORDON)
+                && !DisruptiveWork.jobRuns(node));
+    // No stage has run under the cordon of a refused start, so it has nothing to check.
+    if (!over || (node.health().keepsCordon() && !RefusedStarts.recorded(node))) {
+      Recordon.run(node, work, open && node.drain().needed());
+    } else if (node.allows(Activity.UNCORDON) && !(settled && CordonHandover.waits(node, work))) {
       Uncordon.run(node, work);
     }
     if (settled) {
@@ -214,6 +225,7 @@ public final class NodePlanner {
     boolean working = DisruptiveWork.begun(node) || (node.drain().needed() && open);
     DisruptionUpdate.run(node, work, over ? node.health().keepsCordon() : working);
     RuntimeTaintPlanner.run(node, work);
+    PendingTaintPlanner.run(node, work, admission.holds());
   }
 
   private void reportWait(Progress progress) {
@@ -226,8 +238,11 @@ public final class NodePlanner {
         work.report(blocking.leftoverPod(""));
       }
     }
-    if (progress.complete()) {
+    if (progress.complete() && !node.record().cordons()) {
       work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
+    } else if (progress.complete() && (work.releasesCordon() || node.busy())) {
+      work.report(
+          "", Reason.WAITS_FOR_WRITE, "done; uncordoning the node", new Since.Unknown(), "");
     }
     if (progress.settled() || node.stagesEnded()) {
       HealthCheckPlanner.report(node, work);
@@ -245,7 +260,9 @@ public final class NodePlanner {
     }
     if (!progress.settled()
         || node.taintPostponed()
-        || (work.holdsCordon() && !node.health().keepsCordon())) {
+        || (work.holdsCordon()
+            && !node.health().keepsCordon()
+            && work.cordon().offered().equals(Instant.EPOCH))) {
       hold().ifPresent(work::report);
     }
   }
@@ -287,6 +304,7 @@ public final class NodePlanner {
         && node.record().drainBlocked().isEmpty()
         && !node.node().marks().unverified().present()
         && !dependsOnPods()
+        && work.cordon().equals(CordonRecord.NONE)
         && node.entries().values().stream().noneMatch(PackageRecord::inUninstallCycle);
   }
 

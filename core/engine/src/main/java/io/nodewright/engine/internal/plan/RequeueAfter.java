@@ -1,8 +1,10 @@
 package io.nodewright.engine.internal.plan;
 
 import io.nodewright.engine.drain.DrainStep;
+import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.facts.ContestedCordon;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
@@ -37,6 +39,9 @@ public final class RequeueAfter {
       }
     }
     for (NodeView node : scope.outside()) {
+      if (node.record(context.name()).cordons()) {
+        next.orAt(ContestedCordon.of(new NodeContext(context, node)).retryAt());
+      }
       if (!context.snapshot().jobsOn(node.name()).isEmpty()) {
         jobs(new NodeContext(context, node), next); // a deselected node finishes its Jobs
       }
@@ -95,6 +100,9 @@ public final class RequeueAfter {
     }
     next.orAt(node.drain().operatorWaitEnds());
     node.drain().terminating().forEach(pod -> next.orAt(pod.termination().stuckAt()));
+    node.drain().pods().stream()
+        .filter(PodView::terminating)
+        .forEach(pod -> next.orAt(pod.termination().due()));
     if (drain instanceof DrainStep.TimedOut timedOut) {
       node.drain().rechecks(timedOut).values().forEach(next::orAt);
     }

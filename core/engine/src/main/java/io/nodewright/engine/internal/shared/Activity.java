@@ -13,6 +13,10 @@ public enum Activity {
   PREFLIGHT,
   /// Check for drift, or repeat a preflight that has failed.
   RECHECK,
+  /// Taint a node that has yet to be drained.
+  TAINT,
+  /// Put back a cordon that someone else has lifted.
+  RECORDON,
   /// Return a node to service.
   UNCORDON,
   /// Deliver a `configMap` edit.
@@ -27,9 +31,10 @@ public enum Activity {
   RUN;
 
   private static final Set<Activity> NOTHING = EnumSet.noneOf(Activity.class);
-  private static final Set<Activity> DISRUPTION = EnumSet.of(START);
-  private static final Set<Activity> CHANGES = EnumSet.of(START, PREFLIGHT);
-  private static final Set<Activity> JOBS = EnumSet.of(START, PREFLIGHT, RECHECK);
+  private static final Set<Activity> QUEUE = EnumSet.of(START);
+  private static final Set<Activity> DISRUPTION = EnumSet.of(START, TAINT);
+  private static final Set<Activity> CHANGES = EnumSet.of(START, PREFLIGHT, TAINT);
+  private static final Set<Activity> JOBS = EnumSet.of(START, PREFLIGHT, RECHECK, TAINT);
 
   public boolean forbiddenBy(Reason reason) {
     return forbidden(reason).contains(this);
@@ -37,42 +42,43 @@ public enum Activity {
 
   private static Set<Activity> forbidden(Reason reason) {
     return switch (reason) {
-      case PAUSED -> EnumSet.allOf(Activity.class);
-      case DISABLED -> EnumSet.complementOf(EnumSet.of(RUN));
+      case PAUSED -> EnumSet.complementOf(EnumSet.of(RECORDON));
+      case DISABLED -> EnumSet.complementOf(EnumSet.of(RECORDON, RUN));
       case POLICY_MISSING -> jobsAnd(WAIVE, GIVE_UP);
       case SPEC_UNUSABLE -> jobsAnd(WAIVE, DELIVER);
       case STATE_UNREADABLE -> jobsAnd(WAIVE, UNCORDON);
-      case IGNORED -> jobsAnd(UNCORDON);
+      case IGNORED -> jobsAnd(RECORDON, UNCORDON);
       case TAINTED,
           NAME_TAKEN,
           REFUSED,
           REBOOTED,
           WAITS_FOR_TAINT,
           WAITS_FOR_ORDER,
-          WAITS_FOR_WRITE,
           BEING_DELETED,
           BUDGET_EXHAUSTED,
-          THROTTLED,
           MIGRATION_HELD ->
           JOBS;
+      case WAITS_FOR_WRITE, THROTTLED -> EnumSet.of(START, PREFLIGHT, RECHECK);
       // A preflight would run a change that may not reach the node.
-      case APPROVAL, ROLLOUT_STOPPED -> CHANGES;
+      case APPROVAL, ROLLOUT_STOPPED, START_REFUSED -> CHANGES;
       // An inspection changes nothing, so it needs no batch and no MaintenancePolicy's slot.
+      case PREFLIGHT_FAILED,
+          MAINTENANCE_WINDOW,
+          MAINTENANCE_HEALTH,
+          MAINTENANCE_POLICY_INVALID,
+          MAINTENANCE_POLICY_UNREADABLE,
+          OTHER_NODE_UNHEALTHY ->
+          DISRUPTION;
+      // The rollout goes on, and the node waits for its turn.
       case WAITS_FOR_BATCH,
           WAITS_FOR_PODS_TO_BE_SEEN,
           PREFLIGHT,
-          PREFLIGHT_FAILED,
           MAINTENANCE_SLOT,
-          MAINTENANCE_WINDOW,
           MAINTENANCE_BUDGET,
           MAINTENANCE_TOPOLOGY,
-          MAINTENANCE_HEALTH,
           MAINTENANCE_CONTROL_PLANE,
-          MAINTENANCE_POLICY_INVALID,
-          MAINTENANCE_POLICY_UNREADABLE,
-          OTHER_NODE_UNHEALTHY,
           DRAIN_POSTPONED ->
-          DISRUPTION;
+          QUEUE;
       // These report the progress of work that has been admitted.
       case COMPLETE,
           RUNNING,
@@ -110,6 +116,9 @@ public enum Activity {
           INSPECTING,
           NODE_NOT_READY,
           OVERDUE,
+          CORDON_LIFTED,
+          CORDON_HANDOVER,
+          JOB_SUSPENDED,
           JOB_BACK_OFF ->
           NOTHING;
     };

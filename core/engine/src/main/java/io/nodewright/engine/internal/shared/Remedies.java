@@ -23,6 +23,10 @@ public final class Remedies {
     return PLUGIN + "enable " + nodeWright;
   }
 
+  public static String ignore(String node) {
+    return PLUGIN + "node ignore " + node;
+  }
+
   public static String unignore(String node) {
     return PLUGIN + "node unignore " + node;
   }

@@ -10,6 +10,9 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
+import io.nodewright.engine.internal.plan.drain.DrainRecordUpdate;
+import io.nodewright.engine.internal.plan.drain.PendingTaintPlanner;
+import io.nodewright.engine.internal.plan.drain.Recordon;
 import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
@@ -22,11 +25,11 @@ import io.nodewright.engine.internal.plan.stage.JobResultRecorder;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.internal.shared.Activity;
+import io.nodewright.engine.internal.shared.PendingTaint;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.names.ByName;
-import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
@@ -84,6 +87,7 @@ public final class NodeCleanup {
     return node.record(context.name()).touched()
         || node.disruption().involves(context.name())
         || taintAbandoned(node)
+        || PendingTaint.isOn(node, context.name())
         || node.conditionsOf(context.name()).present()
         || context.snapshot().jobsOn(node.name()).stream()
             .anyMatch(job -> job.key().nodeWright().equals(context.name()));
@@ -106,6 +110,8 @@ public final class NodeCleanup {
       JobResultRecorder.run(node, work, false);
     }
     if (node.unfinishedJob()) {
+      Recordon.run(node, work, false);
+      PendingTaintPlanner.set(node, work, false);
       DisruptionUpdate.run(node, work, DisruptiveWork.begun(node));
     } else {
       release(node, work, false);
@@ -156,6 +162,7 @@ public final class NodeCleanup {
         && !node.record().cordons()
         && !node.node().disruption().involves(context.name())
         && !taintAbandoned(node.node())
+        && !PendingTaint.isOn(node.node(), context.name())
         && keysToRemove(node, true).isEmpty()
         && !node.node().conditionsOf(context.name()).present();
   }
@@ -187,12 +194,15 @@ public final class NodeCleanup {
     // have removed the label that selected it.
     if (permanently || !node.health().keepsCordon()) {
       Uncordon.run(node, work);
+    } else {
+      Recordon.run(node, work, false);
     }
     ScaleDownProtection.run(node, work);
     DisruptionUpdate.run(node, work, !permanently && node.health().keepsCordon());
     if (taintAbandoned(node.node())) {
       RuntimeTaintPlanner.remove(node, work, List.of(context.taintRules().configured()));
     }
+    PendingTaintPlanner.set(node, work, false);
     SortedSet<NodeEdit.Key> keys = keysToRemove(node, permanently);
     if (!keys.isEmpty()) {
       work.edit(new NodeEdit.Remove(keys));
@@ -201,7 +211,7 @@ public final class NodeCleanup {
       work.put(
           HistoryUpdate.released(work.rollout(), node)
               .withDisrupting(false)
-              .withDrain(DrainRecord.NONE)
+              .withDrain(DrainRecordUpdate.finished(work))
               .withRetries(ByName.empty())
               .withInspections(node.inspections().released()));
     }
@@ -253,6 +263,7 @@ public final class NodeCleanup {
           && (node.record(context.name()).touched()
               || node.disruption().involves(context.name())
               || node.marks().ownTaint()
+              || PendingTaint.isOn(node, context.name())
               || node.conditionsOf(context.name()).present())) {
         all.put(node.name(), new NodeContext(context, node));
       }

@@ -11,6 +11,7 @@ import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.OtherReboots;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.labels.OperatorFallback;
@@ -74,7 +75,11 @@ public final class DrainPlanner {
     }
   }
 
+  /// A cordon that someone has lifted is left to [Recordon].
   private void cordon(CordonStep step) {
+    if (node.record().cordons() || step.holds()) {
+      return;
+    }
     work.edit(new NodeEdit.Cordon());
     switch (step) {
       case CordonStep.Cordon _ ->
@@ -101,10 +106,7 @@ public final class DrainPlanner {
     switch (step) {
       case DrainStep.Call call -> removePods(call);
       case DrainStep.Checks checks ->
-          checks
-              .pods()
-              .forEach(
-                  pod -> work.last(new Action.CheckEviction(pod, node.node(), context.view())));
+          checks.pods().forEach(pod -> work.last(OtherReboots.check(node, pod, List.of())));
       case DrainStep.TimedOut timedOut -> {
         emitTimeout(since, timedOut.remaining());
         node.drain().rechecks(timedOut).forEach(this::recheck);
@@ -115,7 +117,7 @@ public final class DrainPlanner {
 
   private void recheck(PodRef pod, Instant due) {
     if (!due.isAfter(context.now())) {
-      work.last(new Action.CheckEviction(pod, node.node(), context.view()));
+      work.last(OtherReboots.check(node, pod, List.of()));
     }
   }
 

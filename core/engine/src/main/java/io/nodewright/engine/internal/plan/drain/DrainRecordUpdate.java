@@ -7,7 +7,9 @@ import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.snapshot.CordonRecord;
 import io.nodewright.engine.snapshot.DrainRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,9 +29,13 @@ public final class DrainRecordUpdate {
       boolean settled,
       boolean begun) {
     if (settled) {
-      return DrainRecord.NONE;
+      return finished(work);
     }
-    DrainRecord drain = work.rollout().drain().withServing(serving(node, work, admission, begun));
+    DrainRecord drain =
+        work.rollout()
+            .drain()
+            .withServing(serving(node, work, admission, begun))
+            .withCordon(cordon(node, work));
     if (begun) {
       return drain.withSuspension(Instant.EPOCH, Duration.ZERO);
     }
@@ -38,6 +44,27 @@ public final class DrainRecordUpdate {
         admission.holds().has(Admission.HoldOption.SUSPEND_DRAIN)
             && (work.releasesCordon() || started.isPresent());
     return suspends ? suspended(node, drain, started) : drain;
+  }
+
+  /// The record of a node that has no work left, although it may still be cordoned.
+  public static DrainRecord finished(NodePlanBuilder work) {
+    return work.holdsCordon()
+        ? DrainRecord.NONE.withCordon(work.cordon().withUntouched(false).withRefusal("", 0))
+        : DrainRecord.NONE;
+  }
+
+  private static CordonRecord cordon(NodeContext node, NodePlanBuilder work) {
+    CordonRecord cordon = work.cordon().withOffered(Instant.EPOCH);
+    if (!work.holdsCordon()) {
+      return cordon.released();
+    }
+    if (!node.record().cordons()) {
+      return cordon.withUntouched(!node.unfinishedJob());
+    }
+    // Until the next patch, the Job itself shows that the host has changed.
+    return cordon.untouched() && RefusedStarts.podRan(node) && work.patches()
+        ? cordon.withUntouched(false)
+        : cordon;
   }
 
   /// Records that the drain was suspended because a maintenance window closed. A timed-out drain

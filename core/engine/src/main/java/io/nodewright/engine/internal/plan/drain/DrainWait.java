@@ -4,6 +4,7 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.drain.PodClass;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.QuietStep;
@@ -16,6 +17,7 @@ import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -100,7 +102,7 @@ public final class DrainWait {
               Reason.WAITS_FOR_PROTECTED_PODS,
               "waiting for protected pods to finish: " + DrainTexts.pods(by),
               new Since.Unknown(),
-              "wait for them, stop them, or change podNonInterruptLabels");
+              DrainRemedies.ofProtected(node.drain().pods(), by));
       case QuietStep.Drains(DrainStep drain) -> why(drain);
       case QuietStep.Quiet _ -> throw new IllegalStateException("the node is cordoned and drained");
     };
@@ -123,21 +125,46 @@ public final class DrainWait {
                   .formatted(
                       remaining.size(),
                       DrainTexts.pods(remaining),
-                      by.isEmpty() ? "" : "; " + DrainTexts.blockers(by)),
+                      (by.isEmpty() ? "" : "; " + DrainTexts.blockers(by))
+                          + shuttingDown(remaining)),
               new Since.At(since),
-              "remove the remaining pods or raise drainConfig.timeout; the node then continues automatically");
+              DrainRemedies.ofTimeout(!stopping(remaining).isEmpty(), by));
       case DrainStep.Drained _ -> throw new IllegalStateException("the node is drained");
     };
   }
 
-  private static String remedy(List<DrainBlocker> by) {
-    return switch (by.getFirst().reason()) {
-      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
-      case EVICTION_FAILED -> "fix the cause of the error, or delete the pod";
-      case POD_RECREATED ->
-          "remove nodeName from the workload, scale it down, or let it tolerate node.kubernetes.io/unschedulable";
-      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
-    };
+  /// Those of the pods that are within their grace period.
+  private List<PodView> stopping(List<PodRef> among) {
+    return node.drain().pods().stream()
+        .filter(pod -> pod.terminating() && among.contains(pod.ref()))
+        .filter(pod -> pod.termination().due().isAfter(node.context().now()))
+        .toList();
+  }
+
+  private String shuttingDown(List<PodRef> among) {
+    List<PodView> pods = stopping(among);
+    return pods.stream()
+        .map(pod -> pod.termination().due())
+        .filter(due -> !due.equals(Instant.MAX))
+        .max(Comparator.naturalOrder())
+        .map(
+            due ->
+                "; shutting down until %s: %s"
+                    .formatted(due, DrainTexts.pods(pods.stream().map(PodView::ref).toList())))
+        .orElse("");
+  }
+
+  private String criticalPodsWait(List<PodRef> leaving) {
+    List<PodRef> last =
+        node.drain().pods().stream()
+            .filter(pod -> pod.drainedLast() && !leaving.contains(pod.ref()))
+            .filter(
+                pod ->
+                    !(PodClass.of(pod, node.context().view().spec().drain())
+                        instanceof PodClass.Ignored))
+            .map(PodView::ref)
+            .toList();
+    return last.isEmpty() ? "" : "; critical pods go last: " + DrainTexts.pods(last);
   }
 
   private Verdict blocked(Since since, List<DrainBlocker> by) {
@@ -149,7 +176,7 @@ public final class DrainWait {
         since,
         by.stream().allMatch(each -> node.drain().operatorPods().stream().anyMatch(each::isOf))
             ? "none is needed; the drain waits at most two minutes for the operator's own pod"
-            : remedy(by));
+            : DrainRemedies.of(by.getFirst().reason()));
   }
 
   private Verdict stuck(PodView pod) {
@@ -172,9 +199,10 @@ public final class DrainWait {
         return stuck(pod);
       }
     }
+    List<PodRef> leaving = pods.flatMap(List::stream).toList();
     return verdict(
         Reason.DRAINING,
-        "draining " + DrainTexts.pods(pods.flatMap(List::stream).toList()),
+        "draining " + DrainTexts.pods(leaving) + criticalPodsWait(leaving),
         new Since.At(since),
         "");
   }

@@ -50,6 +50,7 @@ public final class InterruptStarter {
   private final Optional<Verdict> hold;
   private final NodeOrderAssigner orders;
   private final AttemptGate attempts;
+  private final SortedSet<String> rebootsStarting;
   private final SortedSet<PackageRef> reported = new TreeSet<>();
   private boolean nodeClaimed;
 
@@ -67,6 +68,7 @@ public final class InterruptStarter {
     this.hold = hold;
     this.orders = shared.orders();
     this.attempts = shared.attempts();
+    this.rebootsStarting = shared.rebootsStarting();
   }
 
   /// Starts at most one interrupt. An uninstall's interrupt takes precedence.
@@ -214,8 +216,9 @@ public final class InterruptStarter {
   private void start(InterruptJob job) {
     new JobBackOff(node, work).stageStarts(job.key());
     work.disrupt();
-    PreInterruptChecks.run(node, work, job.interrupt().type());
+    PreInterruptChecks.run(node, work, job.interrupt().type(), rebootsStarting);
     if (job.interrupt().type() == Interrupt.Type.REBOOT) {
+      rebootsStarting.add(node.name());
       VolumeWait.end(node, work);
       // Record the boot ID only on the first attempt: before a retry, the node may have rebooted.
       if (!recordOf(job.key().ref()).pending().interruptId().equals(job.resourceId())) {

@@ -31,6 +31,13 @@ final class JobWaitReason {
     if (job.attempts().stream().anyMatch(JobWaitReason::started)) {
       return wait.verdict("", Reason.RUNNING, what + " is running", "");
     }
+    if (job.attempts().isEmpty() && StuckPods.replacesEvictedPod(job)) {
+      return wait.verdict(
+          "",
+          Reason.POD_PENDING,
+          what + " lost its pod to an eviction; the Job creates another after its back-off",
+          "if this repeats, stop the other tool that drains the node");
+    }
     Optional<PodRejection> rejection = PodRejection.of(job.notes());
     if (job.attempts().isEmpty() && rejection.isPresent()) {
       String message = rejection.get().message();
@@ -40,7 +47,9 @@ final class JobWaitReason {
           what
               + " has no pod: "
               + (message.isEmpty() ? "see the events of Job " + job.name() : message),
-          "allow the pod in the operator's namespace (Pod Security, ResourceQuota, admission policies)");
+          message.isEmpty()
+              ? "fix what those events report, or check that kube-controller-manager is running"
+              : "allow the pod in the operator's namespace (Pod Security, ResourceQuota, admission policies), or restore any webhook that could not be called");
     }
     Optional<KubeletRejection> refused =
         job.attempts().reversed().stream()

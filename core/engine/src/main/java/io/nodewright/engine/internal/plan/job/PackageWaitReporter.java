@@ -233,9 +233,13 @@ public final class PackageWaitReporter {
         .formatted(word, record.restarts(), cause.isEmpty() ? "" : "; last error: " + cause);
   }
 
-  /// Reports a Job that is still suspended after a pause, because it waits for a drain or for
-  /// another Job. Returns whether it did.
+  /// Reports a Job that is suspended although the NodeWright is not paused. Returns whether it did.
   private boolean resumesLater(PackageSpec spec, JobFacts job) {
+    Optional<Verdict> contested = JobSuspender.waitReason(node, work, job);
+    if (contested.isPresent()) {
+      report(spec, contested.get());
+      return true;
+    }
     if (!job.suspended() || !node.allows(Activity.RESUME)) {
       return false;
     }
@@ -251,8 +255,14 @@ public final class PackageWaitReporter {
             by ->
                 by.waitReason(
                     "", Reason.WAITS_FOR_INTERRUPT, "suspended; resumes once %s has ended"))
-        .ifPresent(wait -> report(spec, wait));
-    return other.isPresent();
+        .ifPresentOrElse(
+            wait -> report(spec, wait),
+            () ->
+                report(
+                    spec,
+                    Reason.STARTING,
+                    "resuming Job %s, which is suspended".formatted(job.name())));
+    return true;
   }
 
   public static Verdict untilGone(JobFacts job) {

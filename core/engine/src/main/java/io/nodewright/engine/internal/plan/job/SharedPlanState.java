@@ -2,12 +2,25 @@ package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import java.time.Instant;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// The state that the plans of all nodes share during one reconcile.
 ///
+/// @param rebootsStarting the nodes whose reboot has been planned so far
 /// @param repairRound the round that a repair joins if it starts now
 public record SharedPlanState(
     ConfigDelivery configDelivery,
     NodeOrderAssigner orders,
     AttemptGate attempts,
-    Instant repairRound) {}
+    Instant repairRound,
+    SortedSet<String> rebootsStarting) {
+
+  public SharedPlanState(
+      ConfigDelivery configDelivery,
+      NodeOrderAssigner orders,
+      AttemptGate attempts,
+      Instant repairRound) {
+    this(configDelivery, orders, attempts, repairRound, new TreeSet<>());
+  }
+}

@@ -3,7 +3,9 @@ package io.nodewright.engine.internal.plan.job;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PodEviction;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -36,11 +38,26 @@ public final class StuckPods {
   /// Emits an event for each problem of an unfinished Job that has not been reported yet.
   public static void emit(NodeContext node, NodePlanBuilder work, JobFacts job, Evidence evidence) {
     StuckPods pods = new StuckPods(node, work, job);
-    if (evidence.stuck()) {
+    Optional<PodEviction> eviction = newEviction(job, node.context().now());
+    if (eviction.isPresent()) {
+      work.then(new Action.NoteOnJob(job, eviction.get().addTo(job.notes())));
+    } else if (evidence.stuck()) {
       pods.cannotStart(evidence);
     } else if (noPodCheckAt(job).filter(at -> !at.isAfter(node.context().now())).isPresent()) {
       pods.reportNoPod();
     }
+  }
+
+  private static Optional<PodEviction> newEviction(JobFacts job, Instant now) {
+    if (job.attempts().isEmpty() || job.deleting()) {
+      return Optional.empty();
+    }
+    Attempt pod = job.attempts().getLast();
+    return pod.disrupted()
+            && pod.deleting()
+            && PodEviction.of(job).filter(known -> known.podUid().equals(pod.uid())).isEmpty()
+        ? Optional.of(new PodEviction(now, pod.uid()))
+        : Optional.empty();
   }
 
   /// When to read a Job's events to learn why it has no pod; empty if there is no need. They are
@@ -57,11 +74,19 @@ public final class StuckPods {
       return Optional.empty();
     }
     Optional<PodRejection> known = PodRejection.of(job.notes());
+    Optional<Instant> evicted =
+        PodEviction.of(job).map(PodEviction::at).filter(job.activeSince()::isBefore);
     return known.isEmpty()
-        ? Optional.of(job.activeSince().plus(NO_POD_TIMEOUT))
+        ? Optional.of(evicted.orElse(job.activeSince()).plus(NO_POD_TIMEOUT))
         : known
-            .filter(each -> !each.message().isEmpty())
+            .filter(each -> !each.message().isEmpty() || evicted.isPresent())
             .map(each -> each.readAt().plus(NO_POD_TIMEOUT));
+  }
+
+  /// Whether nothing suggests that the Job waits for more than its back-off after an eviction.
+  static boolean replacesEvictedPod(JobFacts job) {
+    return PodEviction.of(job).isPresent()
+        && PodRejection.of(job.notes()).filter(each -> !each.message().isEmpty()).isEmpty();
   }
 
   private void cannotStart(Evidence evidence) {
@@ -78,7 +103,7 @@ public final class StuckPods {
 
   private void reportNoPod() {
     SortedSet<String> notes = new PodRejection(node.context().now(), "").addTo(job.notes());
-    if (notes.add(POD_REJECTED)) {
+    if (!replacesEvictedPod(job) && notes.add(POD_REJECTED)) {
       work.emit(
           EventType.POD_REJECTED,
           note(

@@ -11,6 +11,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.CordonRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Since;
@@ -124,6 +125,14 @@ public final class NodePlanBuilder {
     rollout = changed;
   }
 
+  public CordonRecord cordon() {
+    return rollout.drain().cordon();
+  }
+
+  public void put(CordonRecord changed) {
+    rollout = rollout.withDrain(rollout.drain().withCordon(changed));
+  }
+
   public void put(PackageRef ref, PackageInspections changed) {
     rollout = rollout.withInspections(rollout.inspections().with(ref, changed));
   }
@@ -184,8 +193,12 @@ public final class NodePlanBuilder {
   }
 
   public boolean releasesCordon() {
+    return has(NodeEdit.ReleaseCordon.class);
+  }
+
+  public boolean has(Class<? extends NodeEdit> kind) {
     for (NodeEdit edit : otherEdits) {
-      if (edit instanceof NodeEdit.ReleaseCordon) {
+      if (kind.isInstance(edit)) {
         return true;
       }
     }

@@ -1,0 +1,59 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.drain.BlockReason;
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import java.util.List;
+
+/// What a user can do about a drain. None advises deleting a pod that may be migrating or shutting
+/// down.
+final class DrainRemedies {
+
+  private DrainRemedies() {}
+
+  static String of(BlockReason reason) {
+    return switch (reason) {
+      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
+      case BUDGET_SYNC_FAILED ->
+          "give the PodDisruptionBudget an integer minAvailable, which works for pods of any owner";
+      case BUDGET_POD_NOT_READY ->
+          "repair the pod, or set unhealthyPodEvictionPolicy: AlwaysAllow in the PodDisruptionBudget";
+      case BUDGET_OTHER_REBOOT -> "wait until the other nodes are back";
+      case EVICTION_DEFERRED ->
+          "wait, because the pod's work may be moving; if this lasts, ask the owner of the webhook";
+      case EVICTION_FAILED -> "fix the cause of the error; if a webhook is named, ask its owner";
+      case POD_RECREATED ->
+          "remove nodeName from the workload, stop what creates the pods, or let them tolerate node.kubernetes.io/unschedulable";
+      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
+    };
+  }
+
+  static String ofTimeout(boolean anyShuttingDown, List<DrainBlocker> by) {
+    // A webhook may be moving the pod's work, whichever status code it answers with.
+    boolean leaving =
+        anyShuttingDown
+            || by.stream()
+                .map(DrainBlocker::reason)
+                .anyMatch(
+                    each ->
+                        each == BlockReason.EVICTION_DEFERRED
+                            || each == BlockReason.EVICTION_FAILED);
+    return (leaving ? "wait for the pods that are leaving, or" : "remove the remaining pods or")
+        + " raise drainConfig.timeout; the node then continues automatically";
+  }
+
+  static String ofProtected(List<PodView> pods, List<PodRef> by) {
+    List<PodRef> daemons =
+        pods.stream()
+            .filter(
+                pod -> pod.controller() == PodView.Controller.DAEMON_SET && by.contains(pod.ref()))
+            .map(PodView::ref)
+            .toList();
+    return daemons.isEmpty()
+        ? "wait for them, stop them, or change podNonInterruptLabels"
+        : "change podNonInterruptLabels, because a DaemonSet's pod never finishes: "
+            + DrainTexts.pods(daemons);
+  }
+}

@@ -1,0 +1,77 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.ContestedCordon;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.shared.Activity;
+import io.nodewright.engine.internal.shared.Remedies;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/// Puts the NodeWright's cordon back if someone else has lifted it early.
+public final class Recordon {
+
+  private Recordon() {}
+
+  /// Call for a node that is not due for release.
+  ///
+  /// @param admitted whether the node may be cordoned and drained now
+  public static void run(NodeContext node, NodePlanBuilder work, boolean admitted) {
+    if (!node.record().cordons() || !node.allows(Activity.RECORDON)) {
+      return;
+    }
+    ContestedCordon contest = ContestedCordon.of(node);
+    if (node.node().unschedulable()) {
+      if (contest.unproven()) {
+        report(node, work, contest.provenAt());
+      }
+    } else if (contest.now().isBefore(contest.retryAt())) {
+      report(node, work, contest.retryAt());
+    } else if (admitted || hasSlots(node)) {
+      work.edit(new NodeEdit.Cordon());
+      work.put(
+          work.cordon()
+              .withRestores(contest.restores() + 1, contest.now().truncatedTo(ChronoUnit.SECONDS)));
+      work.emit(
+          EventType.CORDON_RESTORED,
+          "[%s] node %s was uncordoned before its work had ended, by %s, and is cordoned again; to take it back, first run `%s`"
+              .formatted(
+                  node.context().name(), node.name(), culprit(node), Remedies.ignore(node.name())));
+    }
+  }
+
+  /// A node that was ignored for a while has lost its slots, and must wait for new ones.
+  private static boolean hasSlots(NodeContext node) {
+    return PolicyExemption.applies(node)
+        || node.context().snapshot().maintenancePolicies().values().stream()
+            .filter(policy -> policy.spec().nodeSelector().matches(node.node().labels()))
+            .allMatch(policy -> policy.status().slots().containsKey(node.name()));
+  }
+
+  /// Kubernetes records a field manager for setting `false` with server-side apply, but none for
+  /// removing the field.
+  private static String culprit(NodeContext node) {
+    List<String> managers = node.node().marks().cordonClaims();
+    return managers.isEmpty()
+        ? "a client that only the API server's audit log names"
+        : "field manager " + Texts.some(managers);
+  }
+
+  private static void report(NodeContext node, NodePlanBuilder work, Instant until) {
+    work.waitUntil(until);
+    work.report(
+        "",
+        Reason.CORDON_LIFTED,
+        "something keeps uncordoning the node, so it is cordoned less often, and not drained until the cordon lasts",
+        new Since.Unknown(),
+        "stop the client that the CordonRestored event or the audit log names; to take the node back, run "
+            + Remedies.ignore(node.name()));
+  }
+}

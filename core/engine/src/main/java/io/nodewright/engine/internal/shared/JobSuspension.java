@@ -1,0 +1,78 @@
+package io.nodewright.engine.internal.shared;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// How often the operator has resumed a Job lately. It is stored in [JobFacts#notes].
+///
+/// @param since the first of these resumes
+/// @param manager who suspends the Job; empty until that has been asked
+public record JobSuspension(int resumes, Instant since, Instant last, String manager) {
+  /// Asks the controller to look up the [#manager].
+  public static final String LOOK_UP = "?";
+
+  private static final String PREFIX = "Resumed ";
+  private static final Pattern NOTE =
+      Pattern.compile(PREFIX + "(\\d{1,9}) (\\d{1,12}) (\\d{1,12}) ?(.*)");
+  private static final int IMMEDIATE_RESUMES = 3;
+  private static final Duration MIN_BACK_OFF = Duration.ofSeconds(30);
+  private static final int MAX_DOUBLINGS = 4;
+
+  public static Optional<JobSuspension> of(SortedSet<String> notes) {
+    return notes.stream()
+        .map(NOTE::matcher)
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(
+            note ->
+                new JobSuspension(
+                    Integer.parseInt(note.group(1)),
+                    time(note.group(2)),
+                    time(note.group(3)),
+                    note.group(4)));
+  }
+
+  private static Instant time(String seconds) {
+    return Instant.ofEpochSecond(Long.parseLong(seconds));
+  }
+
+  public boolean backsOff() {
+    return resumes >= IMMEDIATE_RESUMES;
+  }
+
+  public Instant retryAt() {
+    return backsOff()
+        ? last.plus(
+            MIN_BACK_OFF.multipliedBy(1L << Math.min(resumes - IMMEDIATE_RESUMES, MAX_DOUBLINGS)))
+        : Instant.EPOCH;
+  }
+
+  public JobSuspension resumedAt(Instant now) {
+    return new JobSuspension(resumes + 1, since, now, manager);
+  }
+
+  public JobSuspension withManager(String name) {
+    return new JobSuspension(resumes, since, last, name);
+  }
+
+  /// The notes with this suspension in place of any earlier one.
+  public SortedSet<String> addTo(SortedSet<String> notes) {
+    SortedSet<String> result = removeFrom(notes);
+    result.add(
+        "%s%d %d %d %s"
+            .formatted(PREFIX, resumes, since.getEpochSecond(), last.getEpochSecond(), manager)
+            .strip());
+    return result;
+  }
+
+  public static SortedSet<String> removeFrom(SortedSet<String> notes) {
+    SortedSet<String> result = new TreeSet<>(notes);
+    result.removeIf(note -> note.startsWith(PREFIX));
+    return result;
+  }
+}

@@ -1,0 +1,46 @@
+package io.nodewright.engine.snapshot;
+
+import java.time.Instant;
+
+/// What has happened under a NodeWright's cordon: the field `drain.cordon` in the annotation
+/// `rollout_<name>`. Times that do not apply are [Instant#EPOCH].
+///
+/// @param restores how often in a row the operator has put the cordon back
+/// @param restored when it last did
+/// @param offered when the finished node began to wait for the next NodeWright to join the cordon
+/// @param untouched whether no stage has run since the node was cordoned
+/// @param refusal why the first stage could not start, so that the node was released; otherwise
+///   empty
+/// @param generation the NodeWright's generation at the time of `refusal`
+public record CordonRecord(
+    int restores,
+    Instant restored,
+    Instant offered,
+    boolean untouched,
+    String refusal,
+    long generation) {
+
+  public static final CordonRecord NONE =
+      new CordonRecord(0, Instant.EPOCH, Instant.EPOCH, false, "", 0);
+
+  public CordonRecord withRestores(int count, Instant last) {
+    return new CordonRecord(count, last, offered, untouched, refusal, generation);
+  }
+
+  public CordonRecord withOffered(Instant since) {
+    return new CordonRecord(restores, restored, since, untouched, refusal, generation);
+  }
+
+  public CordonRecord withUntouched(boolean value) {
+    return new CordonRecord(restores, restored, offered, value, refusal, generation);
+  }
+
+  public CordonRecord withRefusal(String cause, long ofGeneration) {
+    return new CordonRecord(restores, restored, offered, untouched, cause, ofGeneration);
+  }
+
+  /// What outlasts the cordon.
+  public CordonRecord released() {
+    return NONE.withRefusal(refusal, generation);
+  }
+}

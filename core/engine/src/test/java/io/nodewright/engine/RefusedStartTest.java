@@ -1,0 +1,112 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PodRejection;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.snapshot.Refusal;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A drained node on which the API server lets no stage start.
+class RefusedStartTest extends MaintenancePolicyFixture {
+  private static final String DENIAL = "failed calling webhook hook.example.com";
+
+  private void refusePods(int minutes) {
+    for (int i = 0;
+        i < minutes && fleet.job("n1", "kernel").filter(JobFacts::unfinished).isPresent();
+        i++) {
+      fleet.updateJob(
+          "n1",
+          "kernel",
+          job ->
+              job.toBuilder()
+                  .notes(new PodRejection(fleet.now(), DENIAL).addTo(job.notes()))
+                  .build());
+      fleet.wait(MINUTE).settle();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUntouchedNodeIsReleasedAfterTenMinutesAndNoOtherIsDrained(boolean afterHealthy) {
+    if (afterHealthy) {
+      fleet.maintenance(aPolicy("p").nodeCheck("gpus").uncordonAfterHealthy().build());
+    }
+    fleet.nodeWright(oneByOne()).settle();
+    refusePods(9);
+    assertCordoned("n1");
+
+    refusePods(1);
+
+    assertCordoned();
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
+    fleet.wait(Duration.ofDays(1)).restartOperator().loseStatus("nw");
+    assertCordoned();
+    assertHeld("node n1 was drained, but its first stage was refused for ten minutes: " + DENIAL);
+  }
+
+  @Test
+  void aRefusedJobCountsToo() {
+    fleet.pods().add(aPod("web"));
+    fleet.nodeWright(oneByOne()).settle().pods().gone("web");
+    JobKey key = new JobKey("nw", new PackageRef("kernel", "1.0.0"), Stage.APPLY, "n1");
+
+    fleet.refuse(
+        new Refusal(
+            key,
+            Refusal.Kind.REJECTED,
+            "Job j",
+            "exceeded quota",
+            fleet.now(),
+            fleet.now().plus(HOUR)));
+    fleet.settle().wait(Duration.ofMinutes(10));
+
+    assertCordoned();
+    assertHeld("exceeded quota");
+  }
+
+  @Test
+  void aHostThatHasChangedStaysCordoned() {
+    fleet.nodeWright(oneByOne()).settle().complete("n1", "kernel").settle();
+
+    refusePods(30);
+
+    assertCordoned("n1");
+  }
+
+  @Test
+  void aPodThatRanAndWasEvictedHasChangedTheHost() {
+    fleet.nodeWright(oneByOne()).settle().attempt("n1", "kernel", 143, "", true, true).settle();
+    fleet.updateJob(
+        "n1", "kernel", job -> job.toBuilder().attempts(List.of()).failedAttempts(0).build());
+
+    refusePods(30);
+
+    assertCordoned("n1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anEditOrAPauseEndsTheHold(boolean edit) {
+    fleet.nodeWright(oneByOne()).settle();
+    refusePods(10);
+
+    fleet
+        .edit("nw", edit ? rebooting("nw").budget(new Budget.Count(2)) : oneByOne().paused())
+        .settle();
+    fleet.edit("nw", oneByOne()).runToCompletion();
+
+    assertComplete("4/4");
+    assertCordoned();
+  }
+}
