@@ -25,6 +25,8 @@ public record Workload(
     MIRROR,
     /// A Pod without a controller.
     BARE,
+    /// A Pod without a controller that returns to the first node, even a cordoned one.
+    RETURNING,
     /// A Pod without a controller that completes immediately.
     FINISHED
   }

@@ -62,7 +62,7 @@ public final class WorkloadController {
     removeWhere(
         (workload, pod) ->
             workload.isProtected()
-                || workload.type() == Workload.Type.BARE
+                || hasEnded(workload)
                 || workload.minAvailable() > 0
                 || stranded(workload, pod));
   }
@@ -144,6 +144,10 @@ public final class WorkloadController {
         int coming = binding.getOrDefault(workload.app(), 0);
         fill(workload, pods.size() - over + coming, backOff(over));
       }
+      case RETURNING ->
+          server.list(Kind.NODE).stream()
+              .limit(pods.isEmpty() && binding.getOrDefault(workload.app(), 0) == 0 ? 1 : 0)
+              .forEach(node -> bind(workload, node.getMetadata().getName(), Duration.ZERO));
       case BARE, FINISHED -> {
         if (podsCreated == 0
             || (pods.isEmpty() && !server.list(Kind.NODE).isEmpty() && !faultsEnded)) {
@@ -154,7 +158,10 @@ public final class WorkloadController {
   }
 
   private boolean hasEnded(Workload workload) {
-    return faultsEnded && (workload.isProtected() || workload.type() == Workload.Type.BARE);
+    return faultsEnded
+        && (workload.isProtected()
+            || workload.type() == Workload.Type.BARE
+            || workload.type() == Workload.Type.RETURNING);
   }
 
   /// The delay before creating a Pod. It grows with the number of terminated Pods, to avoid a hot
@@ -236,7 +243,7 @@ public final class WorkloadController {
         toleratesAll(pod);
       }
       case MIRROR -> toleratesAll(pod);
-      case BARE, FINISHED -> {}
+      case BARE, RETURNING, FINISHED -> {}
     }
     return pod.build();
   }

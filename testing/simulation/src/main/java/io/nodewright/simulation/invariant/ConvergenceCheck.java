@@ -79,6 +79,11 @@ public final class ConvergenceCheck {
     if (annotations.keySet().stream().anyMatch(key -> key.startsWith(Keys.cordon("")))) {
       return Optional.of(name + " is still cordoned by us");
     }
+    if (node.getSpec() != null
+        && NullDefaults.list(node.getSpec().getTaints()).stream()
+            .anyMatch(taint -> taint.getKey().startsWith(Keys.PREFIX + "pending_"))) {
+      return Optional.of(name + " is still tainted as pending");
+    }
     if (ScaleDownGuards.KEYS.stream().anyMatch(annotations::containsKey)) {
       return Optional.of(name + " is still protected from scale-down");
     }

@@ -106,6 +106,7 @@ public final class Invariants {
             new ObservedGenerationInvariant(),
             new ChurnInvariant(),
             new LoadBalancerInvariant(scenario),
+            new RestoredCordonInvariant(scenario),
             new ExplainedWaitInvariant());
   }
 

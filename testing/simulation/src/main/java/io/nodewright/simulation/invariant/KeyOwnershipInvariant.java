@@ -52,15 +52,14 @@ final class KeyOwnershipInvariant implements Invariant {
         NullDefaults.map(after.getMetadata().getLabels()),
         change.name(),
         findings);
-    if (!Objects.equals(ofOthers(before), ofOthers(after))) {
+    if (!Objects.equals(ofOthers(before, nodeWright.get()), ofOthers(after, nodeWright.get()))) {
       findings.violated(
           id(), context.at(), "%s changes the spec of %s".formatted(change.who(), change.name()));
     }
   }
 
-  /// The Node's spec without the cordon and the runtime-required taint. Other invariants check
-  /// those.
-  private static @Nullable NodeSpec ofOthers(Node node) {
+  /// The Node's spec without the cordon and the operator's taints. Other invariants check those.
+  private static @Nullable NodeSpec ofOthers(Node node, String nodeWright) {
     if (node.getSpec() == null) {
       return null;
     }
@@ -69,6 +68,7 @@ final class KeyOwnershipInvariant implements Invariant {
     spec.setTaints(
         NullDefaults.list(spec.getTaints()).stream()
             .filter(taint -> !RuntimeRequiredTaints.matches(taint))
+            .filter(taint -> !taint.getKey().equals(Keys.PREFIX + "pending_" + nodeWright))
             .toList());
     return spec;
   }

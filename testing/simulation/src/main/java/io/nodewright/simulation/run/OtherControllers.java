@@ -15,13 +15,17 @@ import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
+import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.server.ObjectPart;
+import io.nodewright.simulation.server.PatchKind;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The webhook, Job cleaner and workloads that get in the way of the operator's Jobs.
+/// The webhook, Job cleaner and workloads that get in the way of the operator's Jobs and cordons.
 record OtherControllers(SimulatedSystem system) {
   /// Called before a new Job is stored.
   void admit(Job job) {
@@ -38,6 +42,41 @@ record OtherControllers(SimulatedSystem system) {
                     .after(after, "Job cleaner", () -> delete(job.getMetadata().getName()));
               }
             });
+  }
+
+  void nodeChanged(Change<Node> change) {
+    Node before = change.before();
+    Node after = change.after();
+    if (before == null || after == null || !cordoned(after)) {
+      return;
+    }
+    boolean booted =
+        !Objects.equals(before.getStatus().getNodeInfo(), after.getStatus().getNodeInfo());
+    active()
+        .forEach(
+            fault -> {
+              if (fault instanceof Fault.ForeignUncordons(Duration delay, boolean always)
+                  && (always ? !cordoned(before) : booted)) {
+                system.queue().after(delay, "driver manager", () -> uncordon(change.name()));
+              }
+            });
+  }
+
+  private void uncordon(String name) {
+    ApiClient api = system.cluster().server().as("driver-manager");
+    if (api.get(Kind.NODE, name).filter(OtherControllers::cordoned).isPresent()) {
+      system.counts().fired("node uncordoned by a controller");
+      api.patch(
+          Kind.NODE,
+          name,
+          PatchKind.MERGE,
+          "{\"spec\":{\"unschedulable\":null}}",
+          ObjectPart.OBJECT);
+    }
+  }
+
+  private static boolean cordoned(Node node) {
+    return node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
   }
 
   private void mutate(Job job, PodSpec pod) {

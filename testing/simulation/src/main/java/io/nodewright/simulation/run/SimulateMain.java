@@ -40,6 +40,7 @@ public final class SimulateMain {
                       remedies (for a failing shared interrupt),
                       harm (a change that breaks hosts, with node auto-repair),
                       controllers (a webhook, a Job cleaner, full nodes, a load balancer),
+                      drains (foreign uncordons, slow evictions, pods that return),
                       or scheduling (Rolling, LeastDisruptive, groupBy)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;

@@ -62,6 +62,12 @@ public sealed interface Fault {
     public static final String LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
   }
 
+  /// Each eviction takes up to `most` longer, as behind a slow webhook.
+  record SlowEvictions(Duration most) implements Fault {}
+
+  /// Another controller uncordons a node at each boot or, if `always`, after each cordon.
+  record ForeignUncordons(Duration after, boolean always) implements Fault {}
+
   /// A kubelet never reports a status for some Pods.
   record PodsNeverAcknowledged(String node, double share) implements Fault {}
 

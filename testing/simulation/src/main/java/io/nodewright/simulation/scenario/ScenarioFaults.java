@@ -61,6 +61,10 @@ public class ScenarioFaults implements FaultPlan {
           there = there.plus(random.between(Duration.ZERO, most, "slow", keys));
           counts.fired("slow request");
         }
+        case Fault.SlowEvictions(Duration most) when request.verb().equals("evict") -> {
+          there = there.plus(random.between(Duration.ZERO, most, "slow eviction", keys));
+          counts.fired("slow eviction");
+        }
         case Fault.SlowResponses(Duration most) -> {
           back = back.plus(random.between(Duration.ZERO, most, "slow response", keys));
           counts.fired("slow response");

@@ -30,6 +30,8 @@ public enum ScenarioKind {
   HARM("harm"),
   /// A mutating webhook, a Job cleaner, full nodes and a load balancer.
   CONTROLLERS("controllers"),
+  /// Foreign uncordons, slow evictions, pods that return, and `taintPendingNodes`.
+  DRAINS("drains"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -81,6 +83,7 @@ public enum ScenarioKind {
       case REMEDIES -> SharedInterruptGenerator.of(seed, size(seed));
       case HARM -> HarmGenerator.of(seed);
       case CONTROLLERS -> OtherControllersGenerator.of(seed, size(seed));
+      case DRAINS -> DrainGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -94,7 +97,8 @@ public enum ScenarioKind {
             || this == SCHEDULING
             || this == REMEDIES
             || this == HARM
-            || this == CONTROLLERS)
+            || this == CONTROLLERS
+            || this == DRAINS)
         && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }

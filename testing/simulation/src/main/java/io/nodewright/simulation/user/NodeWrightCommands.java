@@ -4,9 +4,12 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.internal.edit.BatchReset;
+import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ObjectPart;
@@ -69,6 +72,10 @@ final class NodeWrightCommands {
       Map<String, String> annotations = NullDefaults.map(each.getMetadata().getAnnotations());
       if (annotations.containsKey(Keys.PAUSE)) {
         pause(name, false);
+      } else if (HeldNodes.of(NodeWrightViews.of(each).status())
+          .find(Reason.START_REFUSED)
+          .isPresent()) {
+        pause(name, true); // resumed by the next call
       }
       if (annotations.containsKey(Keys.DISABLE)) {
         disable(name, false);

@@ -46,6 +46,7 @@ class SeedsTest {
       REMEDIES,    0,  1,  15
       HARM,        0,  2,  30
       CONTROLLERS, 0,  1,  15
+      DRAINS,      0,  2,  30
       """;
 
   @Test
