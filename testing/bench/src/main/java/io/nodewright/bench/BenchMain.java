@@ -1,5 +1,6 @@
 package io.nodewright.bench;
 
+import io.nodewright.bench.rollout.DrainBench;
 import io.nodewright.bench.rollout.RolloutBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       RolloutBench.class,
+      DrainBench.class,
       AgentBench.class,
       PlanningBench.class,
       CliBench.class,

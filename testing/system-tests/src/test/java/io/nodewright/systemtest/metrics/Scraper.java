@@ -18,10 +18,14 @@ public final class Scraper implements AutoCloseable {
   private final String address;
 
   /// @param address as `host:port`
-  public Scraper(String address) throws GeneralSecurityException, IOException {
-    SSLContext context =
-        SSLUtils.sslContext(null, SSLUtils.trustManagers(null, null, true, null, null));
-    client = HttpClient.newBuilder().sslContext(context).build();
+  public Scraper(String address) throws GeneralSecurityException {
+    try {
+      SSLContext context =
+          SSLUtils.sslContext(null, SSLUtils.trustManagers(null, null, true, null, null));
+      client = HttpClient.newBuilder().sslContext(context).build();
+    } catch (IOException e) {
+      throw new GeneralSecurityException(e);
+    }
     this.address = address;
   }
 
