@@ -566,6 +566,9 @@ spec:
                       enum:
                         - Batches
                         - Rolling
+                    taintPendingNodes:
+                      description: "Puts a PreferNoSchedule taint on the nodes that have yet to be drained, so that evicted pods move to finished nodes and are not evicted again. Defaults to false."
+                      type: boolean
                   type: object
                 runtimeRequired:
                   default: false

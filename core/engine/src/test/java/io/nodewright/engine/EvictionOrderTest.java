@@ -152,4 +152,18 @@ class EvictionOrderTest extends MaintenancePolicyFixture {
           new Refused(aPod("web").build().ref(), "nw", "", START, reason, attempts).retryAt());
     }
   }
+
+  @Test
+  void criticalPodsGetTheirTurnAfterATimeout() {
+    fleet.pods().add(aPod("slow")).add(aPod("dns").critical());
+    fleet.nodeWright(
+        oneByOne()
+            .draining(new DrainSettings(false, true, true, true, MINUTE, Duration.ofSeconds(-1))));
+    fleet.settle().wait(MINUTE).settle().pods().gone("slow").calls();
+
+    assertEquals(List.of("evict dns"), fleet.settle().pods().calls());
+
+    fleet.pods().gone("dns");
+    assertEquals("apply", fleet.settle().running("n1", "kernel"));
+  }
 }

@@ -285,7 +285,8 @@ class MidRolloutChangeTest {
     installed(tuning("1.0.0", "1"))
         .maintenance(aPolicy("policy").dailyWindowFrom(fleet.now()).build());
     fleet.edit("nw", nw(tuning("1.0.0", "2"))).settle().complete("n1", "p");
-    fleet.edit("nw", nw(tuning("1.0.0", "2")).paused()).settle().cordon("n1", false).settle();
+    fleet.edit("nw", nw(tuning("1.0.0", "2")).paused()).ignore("n1", true).settle();
+    fleet.cordon("n1", false).settle().ignore("n1", false);
     fleet.wait(Duration.ofHours(2)).edit("nw", nw(tuning("1.0.0", "2"))).settle();
     assertEquals(List.of(), fleet.cordoned());
     fleet.wait(Duration.ofMinutes(1)).settle().wait(Duration.ofHours(22));

@@ -99,4 +99,17 @@ class PendingTaintTest extends MaintenancePolicyFixture {
     fleet.wait(Duration.ofHours(23));
     assertTainted("n3", "n4");
   }
+
+  @Test
+  void itOutlastsAShortFailureOfAHealthCheck() {
+    start(aPolicy("p").nodeCheck("gpus"), tainting())
+        .health("p", FAILING)
+        .runNodeToCompletion("n1");
+
+    fleet.wait(Duration.ofMinutes(9));
+    assertTainted("n2", "n3", "n4");
+
+    fleet.wait(Duration.ofMinutes(2));
+    assertTainted();
+  }
 }

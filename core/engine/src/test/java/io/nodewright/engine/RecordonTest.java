@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What happens when someone else lifts the operator's cordon.
 class RecordonTest extends MaintenancePolicyFixture {
@@ -74,8 +77,23 @@ class RecordonTest extends MaintenancePolicyFixture {
   }
 
   @Test
-  void aNodeThatHasLostItsSlotIsNotCordonedBeyondThePolicy() {
-    start(aPolicy("p"), oneByOne());
+  void aPausedNodeKeepsItsCordonAfterTheWindowAndFinishes() {
+    start(aPolicy("p").dailyWindowFrom(START), oneByOne()).complete("n1", "kernel").settle();
+    fleet.edit("nw", oneByOne().paused()).settle().wait(HOUR).settle();
+
+    assertTrue(fleet.cordon("n1", false).settle().view("n1").unschedulable());
+
+    assertEquals(
+        Status.COMPLETE, fleet.edit("nw", oneByOne()).runToCompletion().status("n1", "nw"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNodeThatWasTakenBackIsNotCordonedBeyondTheBudget(boolean underAPolicy) {
+    if (underAPolicy) {
+      fleet.maintenance(aPolicy("p").build());
+    }
+    fleet.nodeWright(oneByOne()).settle();
     reachPostInterrupt();
     fleet.ignore("n1", true).settle().cordon("n1", false).settle().wait(MINUTE).settle();
 
@@ -105,5 +123,18 @@ class RecordonTest extends MaintenancePolicyFixture {
     assertEquals(List.of(), fleet.pods().calls());
     fleet.wait(Duration.ofMinutes(5)).settle().wait(Duration.ofMinutes(5)).settle();
     assertTrue(fleet.pods().calls().contains("evict web"));
+  }
+
+  @Test
+  void workUnderSomeoneElsesCordonIsProtectedToo() {
+    fleet.cordon("n1", true).health("p", FAILING);
+    start(aPolicy("p").nodeCheck("gpus").uncordonAfterHealthy(), oneByOne())
+        .runNodeToCompletion("n1")
+        .reboot("n1")
+        .settle();
+
+    assertEquals("cordoned by nw", fleet.cordon("n1", false).settle().cordon("n1"));
+
+    assertFalse(fleet.health("p", HealthFacts.PASSING).settle().view("n1").unschedulable());
   }
 }

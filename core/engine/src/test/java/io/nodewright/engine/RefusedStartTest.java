@@ -109,4 +109,29 @@ class RefusedStartTest extends MaintenancePolicyFixture {
     assertComplete("4/4");
     assertCordoned();
   }
+
+  @Test
+  void aPodThatAPauseStoppedHasChangedTheHost() {
+    fleet.nodeWright(oneByOne()).settle().waiting("n1", "kernel", "PodInitializing").settle();
+    fleet
+        .edit("nw", oneByOne().paused())
+        .settle()
+        .updateJob("n1", "kernel", job -> job.withAttempts(List.of()));
+    fleet.edit("nw", oneByOne()).settle();
+
+    refusePods(30);
+
+    assertCordoned("n1");
+  }
+
+  @Test
+  void theHoldOutlivesTheNode() {
+    fleet.nodeWright(oneByOne()).settle();
+    refusePods(10);
+
+    fleet.deleteNode("n1").settle().wait(HOUR);
+
+    assertCordoned();
+    assertHeld("node n1 was drained");
+  }
 }

@@ -70,7 +70,7 @@ final class WebhookReview {
     }
   }
 
-  /// The nodes that are down when the webhook loses its last pod; empty if it never does.
+  /// The webhook's nodes that are down when it loses its last pod; empty if it never does.
   private static Optional<Set<String>> outage(
       Backend backend, List<PodModel.Evicted> evicted, NodeModel nodes) {
     Set<String> uids =
@@ -99,6 +99,12 @@ final class WebhookReview {
                 Stream.concat(each.down().stream(), Stream.of(each.node()))
                     .collect(Collectors.toSet()))
         .filter(down -> down.containsAll(places))
+        .map(
+            down ->
+                own.stream()
+                    .map(PodModel.Evicted::node)
+                    .filter(down::contains)
+                    .collect(Collectors.toSet()))
         .findFirst();
   }
 

@@ -51,7 +51,7 @@ public record BudgetDenial(BlockReason reason, String detail) {
         : Optional.of(
             new BudgetDenial(
                 BlockReason.BUDGET_OTHER_REBOOT,
-                "PodDisruptionBudget %s needs %d healthy pod(s), and has others on rebooting nodes: %s"
+                "PodDisruptionBudget %s needs %d healthy pod(s), and has others on nodes that are rebooting or about to: %s"
                     .formatted(
                         budget.getMetadata().getName(),
                         required,

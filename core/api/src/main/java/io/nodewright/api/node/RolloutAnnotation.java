@@ -91,6 +91,7 @@ public final class RolloutAnnotation {
         time(json.path("restored")),
         time(json.path("offered")),
         json.path("untouched").booleanValue(false),
+        json.path("takenBack").booleanValue(false),
         json.path("refusal").stringValue(""),
         json.path("generation").longValue(0));
   }
@@ -180,6 +181,9 @@ public final class RolloutAnnotation {
     }
     if (cordon.untouched()) {
       json.put("untouched", true);
+    }
+    if (cordon.takenBack()) {
+      json.put("takenBack", true);
     }
     if (!cordon.refusal().isEmpty()) {
       json.put("refusal", cordon.refusal()).put("generation", cordon.generation());

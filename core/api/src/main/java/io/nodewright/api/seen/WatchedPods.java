@@ -144,6 +144,11 @@ public final class WatchedPods implements AutoCloseable {
     recreated.values().forEach(node -> node.evicted(pod, clock.instant()));
   }
 
+  /// Records that the node was cordoned. Pods that arrived before are no sign of an eviction loop.
+  public synchronized void cordoned(String node) {
+    recreated.remove(node);
+  }
+
   /// Records a denied eviction.
   public synchronized void stays(Refused answer) {
     refused.put(answer.pod(), answer);

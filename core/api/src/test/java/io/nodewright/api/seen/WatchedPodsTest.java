@@ -95,6 +95,15 @@ class WatchedPodsTest {
   }
 
   @Test
+  void podsThatArriveWhileTheCordonIsLiftedAreNotReplacements() {
+    for (String name : List.of("a", "b", "c", "d", "e")) {
+      pods.cordoned("n1");
+      assertEquals(List.of(), refusedAmong(name));
+      pods.goes(pod(name).ref());
+    }
+  }
+
+  @Test
   void replicasThatAreEvictedInTurnAreNotReplacements() {
     String[] replicas = {"a", "b", "c", "d", "e"};
     for (String name : replicas) {

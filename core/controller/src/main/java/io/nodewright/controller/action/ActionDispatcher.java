@@ -7,6 +7,7 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeEdit;
 import java.time.InstantSource;
 
 /// Dispatches each action to the writer for its kind of object.
@@ -15,6 +16,7 @@ public final class ActionDispatcher implements ActionExecutor {
   private final NodeWrites nodes;
   private final NodeMetadataWrites metadata;
   private final PodWrites pods;
+  private final WatchedPods watched;
   private final JobWrites jobs;
   private final NameConflicts names;
   private final ConfigMapWrites configMaps;
@@ -37,6 +39,7 @@ public final class ActionDispatcher implements ActionExecutor {
     this.nodes = new NodeWrites(api, caches, refusals, events, clock);
     this.metadata = new NodeMetadataWrites(api, caches, refusals, settings);
     this.pods = new PodWrites(api, settings.namespace(), watched, events, clock);
+    this.watched = watched;
     this.jobs = new JobWrites(api, caches, refusals, settings, serviceAccount);
     this.names = new NameConflicts(api, refusals, settings.namespace());
     this.configMaps = new ConfigMapWrites(api, caches, refusals, settings);
@@ -94,6 +97,10 @@ public final class ActionDispatcher implements ActionExecutor {
         };
     if (outcome instanceof Outcome.Done) {
       TransitionLog.log(action);
+      if (action instanceof Action.PatchNode patch
+          && patch.edits().contains(new NodeEdit.Cordon())) {
+        watched.cordoned(patch.seen().name());
+      }
     }
     return outcome;
   }

@@ -125,7 +125,7 @@ final class PodWrites {
       return Outcome.DONE;
     }
     String message = RequestFailure.of(e).message();
-    if (e.getCode() == 429) {
+    if (e.getCode() == 429 || namespaceTerminating(e)) {
       pods.refuse(target.pod(), target.nodeWright().name(), BlockReason.EVICTION_DEFERRED, message);
       return Outcome.DONE;
     }
@@ -157,5 +157,13 @@ final class PodWrites {
       BudgetDenial denial = budgets.explain(pod);
       pods.refuse(pod, name, denial.reason(), denial.after(message));
     }
+  }
+
+  /// Such a namespace takes no eviction, but its pods are about to be deleted.
+  private static boolean namespaceTerminating(KubernetesClientException e) {
+    return e.getStatus() != null
+        && e.getStatus().getDetails() != null
+        && e.getStatus().getDetails().getCauses().stream()
+            .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
   }
 }

@@ -18,8 +18,8 @@ public final class RejectedCreates {
   private static final Duration MIN_BACK_OFF = Duration.ofSeconds(1);
   private static final Duration MAX_BACK_OFF = Duration.ofSeconds(30);
 
-  /// A Node update that has not been sent again for this long is no longer needed.
-  private static final Duration NODE_UPDATE_ABANDONED = Duration.ofMinutes(2);
+  /// A request that has not been sent again for this long starts over. A Node update is dropped.
+  private static final Duration ABANDONED = Duration.ofMinutes(2);
 
   private final InstantSource clock;
   private final Consumer<Refusal> onFirstRejection;
@@ -36,7 +36,7 @@ public final class RejectedCreates {
   /// Returns the rejections, after dropping those whose node or NodeWright is gone.
   public Map<JobKey, Refusal> current(Predicate<JobKey> stillExists) {
     refusals.keySet().removeIf(stillExists.negate());
-    Instant abandoned = clock.instant().minus(NODE_UPDATE_ABANDONED);
+    Instant abandoned = clock.instant().minus(ABANDONED);
     refusals
         .values()
         .removeIf(
@@ -53,6 +53,9 @@ public final class RejectedCreates {
   void record(JobKey key, Refusal.Kind kind, String object, String message) {
     Instant now = clock.instant();
     Refusal before = refusals.get(key);
+    if (before != null && before.retryAt().isBefore(now.minus(ABANDONED))) {
+      before = null;
+    }
     Instant since = before == null || before.kind() != kind ? now : before.since();
     Duration pause = before == null ? MIN_BACK_OFF : nextBackOff(before, now);
     Refusal refusal = new Refusal(key, kind, object, message, since, now.plus(pause));

@@ -182,7 +182,16 @@ public sealed interface DrainStep {
     List<DrainBlocker> all = new ArrayList<>(pods.blocks());
     all.addAll(unresolved);
     all.sort(Comparator.naturalOrder());
-    if (settings.bounded() && !since.plus(settings.timeout()).isAfter(now)) {
+    // Critical pods that waited for the others past the timeout still get their turn.
+    boolean lastWaveDue =
+        all.isEmpty()
+            && pods.awaited().isEmpty()
+            && facts.pods().stream()
+                .allMatch(
+                    pod ->
+                        pod.drainedLast()
+                            || PodClass.of(pod, settings) instanceof PodClass.Ignored);
+    if (settings.bounded() && !since.plus(settings.timeout()).isAfter(now) && !lastWaveDue) {
       return new TimedOut(since, pods.remaining(), all);
     }
     if (!pods.blocks().isEmpty()) {

@@ -25,11 +25,13 @@ record NextEvictions(
       return remove(all.stream().filter(pod -> !pods.last().contains(pod)).toList());
     }
     // A dry run costs nothing if another blocker remains. A webhook may act only on a real request.
-    List<PodRef> budgeted =
-        known.stream().filter(pod -> blocks(pod, BlockReason::ofBudget)).toList();
-    return budgeted.isEmpty()
+    List<PodRef> checked =
+        known.stream()
+            .filter(pod -> blocks(pod, BlockReason::ofBudget) || pods.last().contains(pod))
+            .toList();
+    return checked.isEmpty()
         ? remove(known)
-        : pause(budgeted).orElseGet(() -> new DrainStep.Checks(since, budgeted, blockers));
+        : pause(checked).orElseGet(() -> new DrainStep.Checks(since, checked, blockers));
   }
 
   private DrainStep remove(List<PodRef> wave) {

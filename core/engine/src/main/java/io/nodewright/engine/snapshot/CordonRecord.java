@@ -9,6 +9,7 @@ import java.time.Instant;
 /// @param restored when it last did
 /// @param offered when the finished node began to wait for the next NodeWright to join the cordon
 /// @param untouched whether no stage has run since the node was cordoned
+/// @param takenBack whether the node was uncordoned while it was ignored
 /// @param refusal why the first stage could not start, so that the node was released; otherwise
 ///   empty
 /// @param generation the NodeWright's generation at the time of `refusal`
@@ -17,26 +18,31 @@ public record CordonRecord(
     Instant restored,
     Instant offered,
     boolean untouched,
+    boolean takenBack,
     String refusal,
     long generation) {
 
   public static final CordonRecord NONE =
-      new CordonRecord(0, Instant.EPOCH, Instant.EPOCH, false, "", 0);
+      new CordonRecord(0, Instant.EPOCH, Instant.EPOCH, false, false, "", 0);
 
   public CordonRecord withRestores(int count, Instant last) {
-    return new CordonRecord(count, last, offered, untouched, refusal, generation);
+    return new CordonRecord(count, last, offered, untouched, takenBack, refusal, generation);
   }
 
   public CordonRecord withOffered(Instant since) {
-    return new CordonRecord(restores, restored, since, untouched, refusal, generation);
+    return new CordonRecord(restores, restored, since, untouched, takenBack, refusal, generation);
   }
 
   public CordonRecord withUntouched(boolean value) {
-    return new CordonRecord(restores, restored, offered, value, refusal, generation);
+    return new CordonRecord(restores, restored, offered, value, takenBack, refusal, generation);
+  }
+
+  public CordonRecord withTakenBack(boolean value) {
+    return new CordonRecord(restores, restored, offered, untouched, value, refusal, generation);
   }
 
   public CordonRecord withRefusal(String cause, long ofGeneration) {
-    return new CordonRecord(restores, restored, offered, untouched, cause, ofGeneration);
+    return new CordonRecord(restores, restored, offered, untouched, takenBack, cause, ofGeneration);
   }
 
   /// What outlasts the cordon.

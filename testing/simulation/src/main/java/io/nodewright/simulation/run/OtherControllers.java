@@ -33,7 +33,8 @@ record OtherControllers(SimulatedSystem system) {
     active()
         .forEach(
             fault -> {
-              if (fault instanceof Fault.MutatedJobs) {
+              if (fault instanceof Fault.MutatedJobs
+                  && job.getSpec().getTemplate().getMetadata() != null) {
                 mutate(job, pod);
               } else if (fault instanceof Fault.DeletedJobs(String node, Duration after)
                   && node.equals(pod.getNodeName())) {

@@ -18,6 +18,8 @@ import java.util.function.Predicate;
 ///
 /// @param until the earliest expiry of any check's result, open or held
 public record Holds(List<Held> all, Instant until) {
+  private static final String STAYS_CORDONED = "; the node stays cordoned";
+
   static final Holds NONE = new Holds(List.of(), Instant.MAX);
 
   @SuppressWarnings("ReferenceEquality") // identity is only a fast path for the usual result
@@ -90,7 +92,14 @@ public record Holds(List<Held> all, Instant until) {
       return Optional.empty();
     }
     Held held = all.getFirst();
-    String cause = held.cause() + (node.record().cordons() ? "; the node stays cordoned" : "");
+    // That hold releases the node, and quotes its own published cause.
+    String cause =
+        held.cause()
+            + (node.record().cordons()
+                    && node.node().unschedulable()
+                    && held.reason() != Reason.START_REFUSED
+                ? STAYS_CORDONED
+                : "");
     return Optional.of(
         new Verdict(node.name(), "", held.reason(), cause, held.since(), held.remedy()));
   }

@@ -6,9 +6,14 @@ import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.internal.shared.Remedies;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Optional;
 
@@ -17,25 +22,39 @@ import java.util.Optional;
 final class RefusedStartCheck implements AdmissionCheck {
   private final Held held;
 
-  private RefusedStartCheck(NodeContext refused) {
-    String name = refused.context().name();
+  private RefusedStartCheck(String nodeWright, String cause) {
     held =
         new Held(
             Effect.SKIP,
             Reason.START_REFUSED,
-            "node %s was drained, but its first stage was refused for ten minutes: %s"
-                .formatted(refused.name(), refused.rollout().drain().cordon().refusal()),
+            cause,
             "fix the cause; if the drain evicted a webhook, give its pods a PodDisruptionBudget. Then edit the NodeWright, or pause it and, once it reads paused, run "
-                + Remedies.resume(name));
+                + Remedies.resume(nodeWright));
   }
 
   static Optional<RefusedStartCheck> of(Scope scope) {
-    return scope.context().mayInterrupt()
-        ? scope.representatives().values().stream()
-            .filter(RefusedStarts::recorded)
-            .findFirst()
-            .map(RefusedStartCheck::new)
-        : Optional.empty();
+    ReconcileContext context = scope.context();
+    if (!context.mayInterrupt()) {
+      return Optional.empty();
+    }
+    return scope.representatives().values().stream()
+        .filter(RefusedStarts::recorded)
+        .findFirst()
+        .map(
+            node ->
+                "node %s was drained, but its first stage was refused for ten minutes: %s"
+                    .formatted(node.name(), node.rollout().drain().cordon().refusal()))
+        .or(() -> published(context))
+        .map(cause -> new RefusedStartCheck(context.name(), cause));
+  }
+
+  /// The hold outlives the released Node, which is empty and so the first that an autoscaler
+  /// removes.
+  private static Optional<String> published(ReconcileContext context) {
+    NodeWrightView view = context.view();
+    return context.firstOfGeneration() || view.rollback().active() || !context.allows(Activity.RUN)
+        ? Optional.empty()
+        : HeldNodes.of(view.status()).find(Reason.START_REFUSED).map(Verdict::message);
   }
 
   @Override

@@ -39,12 +39,20 @@ public final class DisruptiveWork {
   /// Package records cannot show this, because a rerun or uninstall marks its record as in progress
   /// even before the drain.
   public static boolean begun(NodeContext node) {
-    return node.node().unschedulable() && (node.rollout().disrupting() || jobRuns(node));
+    return keptOutOfService(node)
+        && (node.rollout().disrupting()
+            || node.ownJobs().stream().anyMatch(job -> disrupts(node, job)));
   }
 
-  /// Whether such a stage has a Job whose result is still to come.
-  public static boolean jobRuns(NodeContext node) {
-    return node.ownJobs().stream().anyMatch(job -> disrupts(node, job));
+  /// A cordon that someone lifts without ignoring the node comes back, so the work keeps its claim.
+  private static boolean keptOutOfService(NodeContext node) {
+    return node.node().unschedulable()
+        || (needsCordon(node) && !node.ignored() && !node.rollout().drain().cordon().takenBack());
+  }
+
+  /// Whether the NodeWright holds a cordon, or has begun its work under someone else's.
+  public static boolean needsCordon(NodeContext node) {
+    return node.record().cordons() || (node.rollout().disrupting() && node.member());
   }
 
   private static boolean disrupts(NodeContext node, JobFacts job) {

@@ -3,9 +3,13 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,9 +44,21 @@ public final class OtherReboots {
             .flatMap(List::stream)
             .filter(OtherReboots::reboots)
             .map(job -> job.key().node());
-    // A write in flight to a drained node may be creating such a Job.
     Stream<String> writing =
-        snapshot.busyNodes().keySet().stream().filter(snapshot.pods().onNodes()::containsKey);
+        snapshot.busyNodes().entrySet().stream()
+            .filter(busy -> mayBeStarting(snapshot, busy.getKey(), busy.getValue()))
+            .map(Map.Entry::getKey);
     return Stream.concat(withJob, writing).toList();
+  }
+
+  /// Whether the write in flight may be creating a reboot's Job.
+  private static boolean mayBeStarting(FleetSnapshot snapshot, String name, String nodeWright) {
+    NodeView node = snapshot.nodes().get(name);
+    return node != null
+        && node.unschedulable()
+        && snapshot.pods().onNodes().containsKey(name)
+        && node.record(nodeWright).entries().values().stream()
+            .map(PackageRecord::stage)
+            .anyMatch(stage -> stage == Stage.CONFIG || stage.isInterrupt() || stage.isUninstall());
   }
 }

@@ -159,7 +159,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
             && (view.unschedulable()
                 || ledgers.stream()
                     .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
-    // Work that has begun may finish, unless someone has uncordoned the node since.
+    // Work that has begun may finish, unless a person has taken the node back since.
     if (begun(node)) {
       return Admission.OPEN;
     }
@@ -197,14 +197,11 @@ public final class MaintenanceCheck implements AdmissionCheck {
   /// Whether the node's slot is `WORKING`. Earlier versions of the operator recorded the start of
   /// work only in this way.
   private static boolean slotRecordsStart(NodeContext node) {
-    // The slot may have missed a short uncordon, which ends the work's claim to the node.
-    return node.rollout().drain().cordon().restores() == 0
-        && node.context().snapshot().maintenancePolicies().values().stream()
-            .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
-            .anyMatch(
-                slot ->
-                    slot.phase() == Phase.WORKING
-                        && slot.nodeWright().equals(node.context().name()));
+    return node.context().snapshot().maintenancePolicies().values().stream()
+        .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
+        .anyMatch(
+            slot ->
+                slot.phase() == Phase.WORKING && slot.nodeWright().equals(node.context().name()));
   }
 
   static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {

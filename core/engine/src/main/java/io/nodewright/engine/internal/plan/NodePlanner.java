@@ -210,8 +210,7 @@ public final class NodePlanner {
     boolean over =
         settled
             || RolloutNodes.releasedByDeletion(node)
-            || (admission.holds().has(Admission.HoldOption.RELEASE_CORDON)
-                && !DisruptiveWork.jobRuns(node));
+            || admission.holds().has(Admission.HoldOption.RELEASE_CORDON);
     // No stage has run under the cordon of a refused start, so it has nothing to check.
     if (!over || (node.health().keepsCordon() && !RefusedStarts.recorded(node))) {
       Recordon.run(node, work, open && node.drain().needed());

@@ -26,10 +26,11 @@ import java.util.TreeSet;
 /// Takes the next step towards a drained node. A node is not draining if, in this order:
 ///
 /// 1. none of its packages can run a stage that needs a drain (`DrainReadiness.needed`);
-/// 2. it has a hold, such as a pause, a full batch or a closed window (`AdmissionChecks` lists
-///    them, and `Activity` says what else each forbids);
-/// 3. an inspection's answer is too old to cordon it for; or
-/// 4. it waits at one of the steps in [#step], which precede the first eviction.
+/// 2. it has a hold, such as a pause or a closed window (`AdmissionChecks` lists them), or the
+///    batch is full (`Batches.admission`); `Activity` says what else each hold forbids;
+/// 3. an inspection's answer is too old to cordon it for;
+/// 4. it waits at one of the steps in [#step], which `DrainReadiness` takes in that order; or
+/// 5. its drain has begun, but waits for one of the causes in [#drain].
 public final class DrainPlanner {
 
   private final NodeContext node;
@@ -59,17 +60,18 @@ public final class DrainPlanner {
 
   private void step() {
     switch (node.drain().step()) {
+      // The cordon is not stored yet, or something keeps lifting it.
       case QuietStep.Cordons(CordonStep cordon) -> cordon(cordon);
-      case QuietStep.Unseen _ -> {} // its pods have not been listed yet
-      // The labels of whileDisrupted are not stored yet, or their drainDelay has not passed.
-      case QuietStep.AwaitsLabels _, QuietStep.Delayed _ -> removeKeys(NodeEdit.Key.DRAIN_START);
-      // The operator itself runs on the node.
-      case QuietStep.AwaitsFallbackReplica _ -> startFallback();
       // Pods that match podNonInterruptLabels are still running.
       case QuietStep.Held(var by) -> {
         removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
         emitHeld(by);
       }
+      case QuietStep.Unseen _ -> {} // its pods have not been listed yet
+      // The operator itself runs on the node.
+      case QuietStep.AwaitsFallbackReplica _ -> startFallback();
+      // The labels of whileDisrupted are not stored yet, or their drainDelay has not passed.
+      case QuietStep.AwaitsLabels _, QuietStep.Delayed _ -> removeKeys(NodeEdit.Key.DRAIN_START);
       case QuietStep.Drains(DrainStep drain) -> drain(drain);
       case QuietStep.Quiet quiet -> drained(quiet.foreign());
     }
@@ -105,13 +107,19 @@ public final class DrainPlanner {
     record(step.blockers());
     switch (step) {
       case DrainStep.Call call -> removePods(call);
+      // A resumed drain asks for its blockers first, and a reboot for pods that tolerate the
+      // cordon.
       case DrainStep.Checks checks ->
           checks.pods().forEach(pod -> work.last(OtherReboots.check(node, pod, List.of())));
+      // Nothing is evicted after drainConfig.timeout.
       case DrainStep.TimedOut timedOut -> {
         emitTimeout(since, timedOut.remaining());
         node.drain().rechecks(timedOut).forEach(this::recheck);
       }
-      case DrainStep.Awaits _, DrainStep.Held _, DrainStep.Pauses _, DrainStep.Drained _ -> {}
+      case DrainStep.Held _ -> {} // drainConfig forbids removing a pod
+      case DrainStep.Pauses _ -> {} // the evictions were refused, and back off
+      case DrainStep.Awaits _ -> {} // pods are shutting down; critical ones go after them
+      case DrainStep.Drained _ -> {}
     }
   }
 

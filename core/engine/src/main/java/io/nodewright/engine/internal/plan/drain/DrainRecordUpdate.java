@@ -59,12 +59,9 @@ public final class DrainRecordUpdate {
       return cordon.released();
     }
     if (!node.record().cordons()) {
-      return cordon.withUntouched(!node.unfinishedJob());
+      return cordon.withUntouched(!node.unfinishedJob() && !node.rollout().disrupting());
     }
-    // Until the next patch, the Job itself shows that the host has changed.
-    return cordon.untouched() && RefusedStarts.podRan(node) && work.patches()
-        ? cordon.withUntouched(false)
-        : cordon;
+    return cordon.withUntouched(cordon.untouched() && !RefusedStarts.podRan(node));
   }
 
   /// Records that the drain was suspended because a maintenance window closed. A timed-out drain

@@ -22,8 +22,9 @@ final class DrainRemedies {
           "repair the pod, or set unhealthyPodEvictionPolicy: AlwaysAllow in the PodDisruptionBudget";
       case BUDGET_OTHER_REBOOT -> "wait until the other nodes are back";
       case EVICTION_DEFERRED ->
-          "wait, because the pod's work may be moving; if this lasts, ask the owner of the webhook";
-      case EVICTION_FAILED -> "fix the cause of the error; if a webhook is named, ask its owner";
+          "wait, because the pod may be leaving by itself; if this lasts and a webhook is named, ask its owner";
+      case EVICTION_FAILED ->
+          "fix the cause of the error; if a webhook is named, it may be moving the pod, so ask its owner";
       case POD_RECREATED ->
           "remove nodeName from the workload, stop what creates the pods, or let them tolerate node.kubernetes.io/unschedulable";
       case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";

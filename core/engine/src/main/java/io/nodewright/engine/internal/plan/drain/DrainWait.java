@@ -1,5 +1,7 @@
 package io.nodewright.engine.internal.plan.drain;
 
+import io.nodewright.engine.drain.BlockReason;
+import io.nodewright.engine.drain.CordonStep;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.drain.DrainStep;
@@ -19,6 +21,7 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The wait reason of a node that is not yet cordoned and drained.
@@ -66,10 +69,12 @@ public final class DrainWait {
 
   private Verdict why(QuietStep step) {
     return switch (step) {
-      case QuietStep.Cordons _ ->
+      case QuietStep.Cordons(CordonStep cordon) ->
           verdict(
               Reason.WAITS_FOR_CORDON,
-              "waiting until the node is cordoned",
+              cordon.holds()
+                  ? "waiting to see whether the cordon lasts"
+                  : "waiting until the node is cordoned",
               new Since.Unknown(),
               "");
       case QuietStep.AwaitsFallbackReplica _ ->
@@ -126,7 +131,8 @@ public final class DrainWait {
                       remaining.size(),
                       DrainTexts.pods(remaining),
                       (by.isEmpty() ? "" : "; " + DrainTexts.blockers(by))
-                          + shuttingDown(remaining)),
+                          + shuttingDown(remaining)
+                          + stuckPod().map(pod -> "; " + stuck(pod).message()).orElse("")),
               new Since.At(since),
               DrainRemedies.ofTimeout(!stopping(remaining).isEmpty(), by));
       case DrainStep.Drained _ -> throw new IllegalStateException("the node is drained");
@@ -168,7 +174,10 @@ public final class DrainWait {
   }
 
   private Verdict blocked(Since since, List<DrainBlocker> by) {
-    boolean denied = by.stream().anyMatch(each -> each.reason().fromEviction());
+    boolean denied =
+        by.stream()
+            .anyMatch(
+                each -> each.reason().fromEviction() && each.reason() != BlockReason.POD_RECREATED);
     String cause = denied ? "eviction was denied: " : "the drain is blocked: ";
     return verdict(
         Reason.DRAIN_BLOCKED,
@@ -177,6 +186,12 @@ public final class DrainWait {
         by.stream().allMatch(each -> node.drain().operatorPods().stream().anyMatch(each::isOf))
             ? "none is needed; the drain waits at most two minutes for the operator's own pod"
             : DrainRemedies.of(by.getFirst().reason()));
+  }
+
+  private Optional<PodView> stuckPod() {
+    return node.drain().terminating().stream()
+        .filter(pod -> !pod.termination().stuckAt().isAfter(node.context().now()))
+        .findFirst();
   }
 
   private Verdict stuck(PodView pod) {
@@ -194,10 +209,9 @@ public final class DrainWait {
   }
 
   private Verdict draining(Instant since, Stream<List<PodRef>> pods) {
-    for (PodView pod : node.drain().terminating()) {
-      if (!pod.termination().stuckAt().isAfter(node.context().now())) {
-        return stuck(pod);
-      }
+    Optional<PodView> stuck = stuckPod();
+    if (stuck.isPresent()) {
+      return stuck(stuck.get());
     }
     List<PodRef> leaving = pods.flatMap(List::stream).toList();
     return verdict(

@@ -4,10 +4,17 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.internal.shared.PendingTaint;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.Optional;
 
 /// Steers evicted pods away from the nodes that have yet to be drained.
 public final class PendingTaintPlanner {
@@ -23,10 +30,29 @@ public final class PendingTaintPlanner {
         view.spec().rollout().taintPendingNodes()
             && !view.deleting()
             && !node.context().settings().forecast()
-            && holds.allow(Activity.TAINT)
             && !node.record().cordons()
             && !work.staysUnschedulable()
-            && DisruptiveWork.upcoming(node));
+            && DisruptiveWork.upcoming(node)
+            && holds.all().stream().allMatch(held -> allows(held.reason(), node, work)));
+  }
+
+  /// Health checks often fail for a few minutes after each batch, which must not cost two writes to
+  /// every node.
+  private static boolean allows(Reason hold, NodeContext node, NodePlanBuilder work) {
+    if (hold != Reason.OTHER_NODE_UNHEALTHY && hold != Reason.MAINTENANCE_HEALTH) {
+      return !Activity.TAINT.forbiddenBy(hold);
+    }
+    if (!PendingTaint.isOn(node.node(), node.context().name())) {
+      return false;
+    }
+    Instant now = node.context().now();
+    Optional<Since> since =
+        HeldNodes.of(node.context().view().status()).find(hold).map(Verdict::since);
+    Instant until =
+        (since.orElse(null) instanceof Since.At(Instant time) ? time : now)
+            .plus(NodeHealth.FAILING_GRACE);
+    work.waitUntil(until);
+    return now.isBefore(until);
   }
 
   public static void set(NodeContext node, NodePlanBuilder work, boolean wanted) {

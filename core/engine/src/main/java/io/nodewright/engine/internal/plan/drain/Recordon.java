@@ -2,7 +2,9 @@ package io.nodewright.engine.internal.plan.drain;
 
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.internal.facts.ContestedCordon;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
@@ -24,7 +26,11 @@ public final class Recordon {
   ///
   /// @param admitted whether the node may be cordoned and drained now
   public static void run(NodeContext node, NodePlanBuilder work, boolean admitted) {
-    if (!node.record().cordons() || !node.allows(Activity.RECORDON)) {
+    if (!DisruptiveWork.needsCordon(node) || work.has(NodeEdit.Cordon.class)) {
+      return;
+    }
+    if (!node.allows(Activity.RECORDON) || work.cordon().takenBack()) {
+      takenBack(node, work, admitted);
       return;
     }
     ContestedCordon contest = ContestedCordon.of(node);
@@ -47,7 +53,18 @@ public final class Recordon {
     }
   }
 
-  /// A node that was ignored for a while has lost its slots, and must wait for new ones.
+  /// Other nodes may have taken its place in the budget, so it is cordoned again only when
+  /// admitted.
+  private static void takenBack(NodeContext node, NodePlanBuilder work, boolean admitted) {
+    boolean schedulable = !node.node().unschedulable();
+    work.put(work.cordon().withTakenBack(schedulable && !admitted));
+    if (schedulable && admitted) {
+      work.edit(new NodeEdit.Cordon());
+      work.emit(EventType.CORDONED, DrainTexts.cordoned(node.context().name()));
+    }
+  }
+
+  /// A node that was ignored only for a moment may still have lost its slots.
   private static boolean hasSlots(NodeContext node) {
     return PolicyExemption.applies(node)
         || node.context().snapshot().maintenancePolicies().values().stream()
@@ -69,9 +86,9 @@ public final class Recordon {
     work.report(
         "",
         Reason.CORDON_LIFTED,
-        "something keeps uncordoning the node, so it is cordoned less often, and not drained until the cordon lasts",
+        "something keeps uncordoning the node, so it is cordoned again only after a back-off of up to five minutes; no pod is evicted until a cordon lasts",
         new Since.Unknown(),
-        "stop the client that the CordonRestored event or the audit log names; to take the node back, run "
+        "stop the client that the node's Cordon warning or the audit log names; to take the node back, run "
             + Remedies.ignore(node.name()));
   }
 }

@@ -12,7 +12,7 @@ public final class ScaleDownProtection {
   /// Adds or removes the protection. Call after the cordon edits, so that one patch has both.
   public static void run(NodeContext node, NodePlanBuilder work) {
     boolean guarded = node.node().marks().scaleDown().ours();
-    if (work.holdsCordon()) {
+    if (work.holdsCordon() && !work.cordon().takenBack()) {
       if (!guarded && !node.ignored()) {
         work.edit(new NodeEdit.PreventScaleDown());
       }
