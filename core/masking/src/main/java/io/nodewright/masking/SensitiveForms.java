@@ -29,6 +29,10 @@ public final class SensitiveForms {
   private static final Pattern ARGUMENT =
       Pattern.compile("(?i)(?:passw(?:or)?d|secret|token|key)\\h++([^\\s\"'=:]++)");
 
+  /// A whole line such as `user:password`, or one of `.pgpass`.
+  private static final Pattern LAST_OF_COLON_FIELDS =
+      Pattern.compile("^(?:[^\\s:]++:){1,4}+([^\\s:/]\\S*+)$");
+
   private static final Pattern URL_PASSWORD = Pattern.compile("://[^\\s/:]*+:([^\\s\"']{1,512})@");
   private static final Pattern FIELD_SEPARATOR =
       Pattern.compile("[\\s\"'`=:,;@&<>(){}\\[\\]\\\\]+");
@@ -58,11 +62,14 @@ public final class SensitiveForms {
 
   private static Stream<String> secretParts(String value) {
     return lines(value)
+        // A key of YAML, such as `users:`.
+        .filter(line -> !line.endsWith(":") || !ordinary(line) || line.equals(value.strip()))
         .flatMap(
             line ->
                 Stream.of(
                         Stream.of(line),
                         credentials(line),
+                        LAST_OF_COLON_FIELDS.matcher(line).results().map(each -> each.group(1)),
                         ARGUMENT.matcher(line).results().map(each -> each.group(1)),
                         FIELD_SEPARATOR.splitAsStream(line).filter(field -> !ordinary(field)))
                     .flatMap(parts -> parts));
