@@ -45,7 +45,7 @@ public final class DrainBench implements Callable<Integer> {
         for (String profile : List.of("spreading", "bin-packing")) {
           for (boolean taint : List.of(false, true)) {
             new EvictionCount(sandbox, profile, taint)
-                .measure(nodes, evictions.column(profile + (taint ? ", taint" : "")));
+                .measure(nodes, evictions.column(taint ? "taint" : "no taint"));
           }
         }
       } finally {

@@ -59,8 +59,8 @@ final class EvictionCount implements ResourceEventHandler<Pod> {
       DrainBench.awaitRollout(sandbox, name);
     }
     IntSummaryStatistics counts = evicted.values().stream().mapToInt(Set::size).summaryStatistics();
-    results.put("evictions per 100 workloads", 100.0 * counts.getSum() / workloads);
-    results.put("most evictions of one workload", counts.getMax());
+    results.put(profile + ": evictions per 100 workloads", 100.0 * counts.getSum() / workloads);
+    results.put(profile + ": most of one workload", counts.getMax());
     pods.withGracePeriod(0).delete();
   }
 

@@ -169,7 +169,20 @@ final class StoppedRolloutInvariant implements Invariant {
         || compartments.withoutStrategy(compartment)) {
       return true;
     }
-    boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());
+    // A NodeWright that has been rolled back reads erroring even when all its nodes are done.
+    NodeWrightView view = context.state().views().nodeWright(after);
+    boolean over =
+        "complete".equals(Objects.requireNonNull(after.getStatus()).status())
+            || (view.rollback().automatic()
+                && context.state().selected(view).stream()
+                    .allMatch(
+                        node ->
+                            context
+                                .state()
+                                .complete(
+                                    Objects.requireNonNull(
+                                        context.state().nodeWrights().get(view.name())),
+                                    node)));
     return resets(context, after)
         && (over || stop.versions.changedIn(PackageVersions.inEffect(context, after)));
   }
