@@ -69,7 +69,6 @@ public final class SensitiveForms {
                 Stream.of(
                         Stream.of(line),
                         credentials(line),
-                        LAST_OF_COLON_FIELDS.matcher(line).results().map(each -> each.group(1)),
                         ARGUMENT.matcher(line).results().map(each -> each.group(1)),
                         FIELD_SEPARATOR.splitAsStream(line).filter(field -> !ordinary(field)))
                     .flatMap(parts -> parts));
@@ -82,7 +81,8 @@ public final class SensitiveForms {
             text -> Stream.concat(secretParts(text), lines(text.substring(text.indexOf(':') + 1))));
   }
 
-  /// The values that the line assigns to a credential's name, and the passwords in its URLs.
+  /// The values that the line assigns to a credential's name, and the passwords that it has by
+  /// position.
   private static Stream<String> credentials(String line) {
     Stream<String> assigned =
         ASSIGNMENT
@@ -95,7 +95,8 @@ public final class SensitiveForms {
             .matcher(line)
             .results()
             .flatMap(each -> Stream.of(each.group(1), Encodings.fromUrl(each.group(1))));
-    return Stream.concat(assigned, inUrls);
+    Stream<String> last = LAST_OF_COLON_FIELDS.matcher(line).results().map(each -> each.group(1));
+    return Stream.of(assigned, inUrls, last).flatMap(parts -> parts);
   }
 
   private static Stream<String> assignedValue(MatchResult assignment) {
