@@ -35,7 +35,7 @@ record ClusterModel(
 
   ClusterModel(EngineSettings settings, NodeModel nodes, PodModel pods) {
     this(
-        settings.toBuilder().forecast(true).build(),
+        settings,
         nodes,
         new NodeWrightModel(),
         new SnapshotCachingMap<>(),

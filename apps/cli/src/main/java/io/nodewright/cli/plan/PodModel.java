@@ -87,7 +87,8 @@ final class PodModel {
         onNodes,
         guarded,
         ByName.copyOf(refused),
-        workloadsListed ? new Workloads(true, workloadsOn(shown), exhausted) : Workloads.UNKNOWN);
+        workloadsListed ? new Workloads(true, workloadsOn(shown), exhausted) : Workloads.UNKNOWN,
+        true);
   }
 
   private SortedMap<String, List<Workloads.Member>> workloadsOn(Set<String> nodes) {

@@ -14,8 +14,6 @@ import java.time.Duration;
 /// @param ttlSucceeded how long a successful Job is kept
 /// @param ttlFailed how long a failed Job is kept
 /// @param idleInterval the resync interval: the longest time between two reconciles
-/// @param forecast whether stages are assumed to pass and to take no time, so that messages quote
-///   no simulated time or health
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record EngineSettings(
@@ -28,34 +26,7 @@ public record EngineSettings(
     int backoffLimit,
     Duration ttlSucceeded,
     Duration ttlFailed,
-    Duration idleInterval,
-    boolean forecast) {
-
-  /// The settings of an operator.
-  public EngineSettings(
-      String agentImage,
-      String operatorVersion,
-      Taint runtimeRequiredTaint,
-      boolean legacyEnabled,
-      boolean reapplyOnReboot,
-      Duration stageTimeout,
-      int backoffLimit,
-      Duration ttlSucceeded,
-      Duration ttlFailed,
-      Duration idleInterval) {
-    this(
-        agentImage,
-        operatorVersion,
-        runtimeRequiredTaint,
-        legacyEnabled,
-        reapplyOnReboot,
-        stageTimeout,
-        backoffLimit,
-        ttlSucceeded,
-        ttlFailed,
-        idleInterval,
-        false);
-  }
+    Duration idleInterval) {
 
   /// The release of NVIDIA NodeWright whose API is implemented. It is stamped on nodes and
   /// NodeWrights in place of the product version, because upstream's tools compare it.

@@ -17,11 +17,23 @@ import java.util.TreeMap;
 /// @param refused unsuccessful evictions by node, each kept until a later attempt has another
 ///   result
 /// @param workloads needed only while a decision has `workloadsWanted`
+/// @param forecast whether pods are only assumed to succeed at once, so that messages must quote no
+///   simulated time or health
 public record PodsSeen(
     SortedMap<String, List<PodView>> onNodes,
     SortedMap<String, Guarded> guarded,
     SortedMap<String, List<Refused>> refused,
-    Workloads workloads) {
+    Workloads workloads,
+    boolean forecast) {
+
+  /// The pods of a real cluster.
+  public PodsSeen(
+      SortedMap<String, List<PodView>> onNodes,
+      SortedMap<String, Guarded> guarded,
+      SortedMap<String, List<Refused>> refused,
+      Workloads workloads) {
+    this(onNodes, guarded, refused, workloads, false);
+  }
 
   /// Creates an instance without the cluster-wide [#workloads].
   public PodsSeen(
@@ -53,6 +65,6 @@ public record PodsSeen(
   }
 
   public PodsSeen with(Workloads all) {
-    return new PodsSeen(onNodes, guarded, refused, all);
+    return new PodsSeen(onNodes, guarded, refused, all, forecast);
   }
 }

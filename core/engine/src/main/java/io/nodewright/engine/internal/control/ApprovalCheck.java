@@ -104,7 +104,7 @@ public final class ApprovalCheck implements AdmissionCheck {
                 progress.ofRepairs() ? "the repair of drift from " : "",
                 context.revision().number(),
                 progress.canaries(),
-                progress.healthy().isEmpty() || context.settings().forecast()
+                progress.healthy().isEmpty() || context.snapshot().pods().forecast()
                     ? ""
                     : " (healthy: " + Texts.some(progress.healthy()) + ")",
                 progress.doubt().isEmpty() ? "" : ", but " + progress.doubt()),

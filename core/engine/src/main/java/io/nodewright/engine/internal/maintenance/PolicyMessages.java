@@ -123,7 +123,7 @@ record PolicyMessages(
               .formatted(slot.nodeWright(), SlotLifecycle.REVOCATION.toSeconds());
       case UNHEALTHY -> slot.message();
       case SOAKING ->
-          snapshot.settings().forecast()
+          snapshot.pods().forecast()
               ? "soaking for " + DrainTexts.shown(policy.spec().soak())
               : "soaking until " + SlotLifecycle.expiry(policy, slot);
       case MISSING -> "deleted during its work; counts until " + SlotLifecycle.expiry(policy, slot);

@@ -29,7 +29,7 @@ public final class PendingTaintPlanner {
         work,
         view.spec().rollout().taintPendingNodes()
             && !view.deleting()
-            && !node.context().settings().forecast()
+            && !node.context().snapshot().pods().forecast()
             && !node.record().cordons()
             && !work.staysUnschedulable()
             && DisruptiveWork.upcoming(node)
