@@ -33,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 /// One migration from start to end, with the chart's RBAC and webhooks. The steps build on each
 /// other.
 @Tag("sandbox")
+@Tag("slow")
 class MigrationTest {
 
   private static final String STATUS = "/status/status";

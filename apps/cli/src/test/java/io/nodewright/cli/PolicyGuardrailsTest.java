@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// MaintenancePolicy health checks, lost RBAC permissions and attached volumes, with the chart.
 @Tag("sandbox")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PolicyGuardrailsTest extends MaintenancePolicyTestBase {
   private ChartRelease release;

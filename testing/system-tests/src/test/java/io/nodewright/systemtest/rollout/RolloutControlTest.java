@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 /// Tests stopping and resuming a rollout, the runtime-required taint and the sequencing of
 /// NodeWrights, against a real control plane. Each test selects its own nodes by the label `case`.
 @Tag("sandbox")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolloutControlTest {
   private static final String GOOD = "#!/bin/bash\nexit 0\n";
@@ -175,7 +176,6 @@ class RolloutControlTest {
 
   @Test
   @DisplayName("a rejected taint is reported and retried, and no package runs until it is applied")
-  @Tag("slow")
   void rejectedTaint() {
     cluster.apply(
         """
