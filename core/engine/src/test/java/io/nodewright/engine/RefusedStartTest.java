@@ -6,9 +6,12 @@ import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.inspection.NodeInspections;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.lifecycle.Stage;
@@ -16,6 +19,7 @@ import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.snapshot.ReplacedRecords;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -185,5 +189,36 @@ class RefusedStartTest extends MaintenancePolicyFixture {
 
     assertCordoned();
     assertHeld("node n1 was drained");
+  }
+
+  @Test
+  void aRefusedRepairIsStillDue() {
+    Fixtures.NodeWrightBuilder spec = undoable(app("1.0.0", "a").recheck(HOUR).repairing());
+    fleet.nodeWright(spec).runToCompletion();
+    fleet.hosts().report("n1", Inspection.RECHECK, "result=drifted");
+    fleet.wait(HOUR).settle();
+    while (fleet.cordoned().isEmpty()) {
+      fleet.nodesWithRunningJobs().forEach(node -> fleet.complete(node, "kernel"));
+      fleet.wait(MINUTE).settle();
+    }
+    refusePods(10);
+    fleet.restartOperator().loseStatus("nw");
+
+    assertCordoned();
+    assertHeld("node n1 was drained");
+    NodeInspections stored = fleet.view("n1").record("nw").rollout().value().inspections();
+    assertEquals(0, stored.of(new PackageRef("kernel", "1.0.0")).repairs().count());
+  }
+
+  @Test
+  void aNodeWhoseAnnotationsAreFullKeepsNoCopyOfItsRecords() {
+    fleet.nodeWright(undoable(app("1.0.0", "a"))).runToCompletion();
+    fleet.record("n1", "other", new NodeState.Unreadable("x".repeat(200 * 1024)));
+    fleet.edit("nw", undoable(app("1.0.0", "b"))).settle();
+
+    assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
+    assertEquals(
+        ReplacedRecords.NONE,
+        fleet.view("n1").record("nw").rollout().value().drain().cordon().replaced());
   }
 }

@@ -5,6 +5,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.ReplacedRecords;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,15 @@ public final class NodeAnnotationSizeLimit {
   public static boolean fits(NodeContext node, NodeState.Known managed) {
     int size = managed.entries().values().stream().mapToInt(NodeAnnotationSizeLimit::of).sum();
     return stored(node) - node.record().managed().text().length() + size <= MAX_CHARS_WITH_COPIES;
+  }
+
+  /// Whether the node has room for a third copy of these records. The same patch may add package
+  /// records up to [#MAX_CHARS], so the copy has a limit of its own too.
+  public static boolean fits(NodeContext node, ReplacedRecords replaced) {
+    int size =
+        replaced.started().size() * FIXED_PARTS
+            + replaced.records().stream().mapToInt(NodeAnnotationSizeLimit::of).sum();
+    return size <= MAX_CHARS_WITH_COPIES - MAX_CHARS && stored(node) + size <= MAX_CHARS;
   }
 
   /// Whether the node has room for the result of an inspection.

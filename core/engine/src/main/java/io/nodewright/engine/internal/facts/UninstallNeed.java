@@ -37,7 +37,8 @@ public record UninstallNeed(NodeContext node, PackageSpec spec, PackageRecord re
   }
 
   boolean awaitsAnswer() {
-    return (answer() == InspectionOutcome.NONE || answer() == InspectionOutcome.INVALID)
+    InspectionOutcome answer = answer();
+    return (answer == InspectionOutcome.NONE || answer == InspectionOutcome.INVALID)
         && node.ownJobs().stream()
             .noneMatch(
                 job ->

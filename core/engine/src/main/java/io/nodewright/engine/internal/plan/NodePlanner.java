@@ -182,7 +182,11 @@ public final class NodePlanner {
   }
 
   private Progress progress() {
-    boolean settled = recordsUnchanged() ? node.settled() : satisfies(node.packages());
+    // The records that a refused repair restores read as done, but the repair is due again.
+    boolean settled =
+        recordsUnchanged()
+            ? node.settled()
+            : !RefusedStarts.recorded(node) && satisfies(node.packages());
     boolean delivered =
         recordsUnchanged()
             ? node.facts().packages().complete()

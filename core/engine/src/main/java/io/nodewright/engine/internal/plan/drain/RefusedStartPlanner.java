@@ -2,13 +2,17 @@ package io.nodewright.engine.internal.plan.drain;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PodRejection;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.snapshot.ReplacedRecords;
 import io.nodewright.engine.status.Texts;
@@ -55,9 +59,24 @@ public final class RefusedStartPlanner {
         replaced.records().stream()
             .filter(each -> each.ref().name().equals(name))
             .forEach(work::put);
+        if (entry.stage() == Stage.APPLY) {
+          takeBackRepair(work, entry.ref());
+        }
       }
     }
     work.put(work.cordon().withReplaced(ReplacedRecords.NONE));
+  }
+
+  /// With its restored record, a repair that never ran would read as finished.
+  private static void takeBackRepair(NodePlanBuilder work, PackageRef ref) {
+    PackageInspections stored = work.inspections(ref);
+    Repairs repairs = stored.repairs();
+    PackageRecord restored = work.entries().get(ref);
+    if (repairs.running() && restored != null && restored.stage().after(Stage.APPLY)) {
+      work.put(
+          ref,
+          stored.with(new Repairs(repairs.count() - 1, false, repairs.last(), repairs.round())));
+    }
   }
 
   /// A deletion or a rollback must end without a person's help, so it keeps trying.

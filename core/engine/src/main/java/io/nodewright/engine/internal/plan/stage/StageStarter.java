@@ -5,6 +5,7 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.InterruptNeed;
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
@@ -23,6 +24,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.ReplacedRecords;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
@@ -236,9 +238,10 @@ public final class StageStarter {
   private void start(PackageSpec spec, PackageRecord record, int nodeOrder) {
     // After a reset, the record also replaces a backup, which could not be put back.
     if (work.cordon().untouched() && !node.cleared().containsKey(spec.name())) {
-      work.put(
-          work.cordon()
-              .withReplaced(work.cordon().replaced().plus(record, work.entries().values())));
+      ReplacedRecords replaced = work.cordon().replaced().plus(record, work.entries().values());
+      if (NodeAnnotationSizeLimit.fits(node, replaced)) {
+        work.put(work.cordon().withReplaced(replaced));
+      }
     }
     work.put(record); // the record is stored before the Job is created
     if (new InterruptNeed(node, spec, record).needsDrain()) {
