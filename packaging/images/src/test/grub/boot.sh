@@ -30,7 +30,8 @@ UNIT
 ln -sf /dev/null root/etc/systemd/system/getty.target
 
 # Emulation on a busy machine is slow enough to trip the kernel's and systemd's timeouts.
-arguments='rootwait rw console=ttyS0 quiet mitigations=off systemd.unit=scenario.service'
+# With random addresses, QEMU translates each program again, which takes three times as long.
+arguments='rootwait rw console=ttyS0 quiet mitigations=off norandmaps nokaslr init_on_alloc=0 systemd.unit=scenario.service'
 arguments+=' no_timer_check nvme_core.io_timeout=900 systemd.default_timeout_start_sec=900 systemd.service_watchdogs=0'
 mkdir -p root/boot/grub
 cp -r root/usr/lib/grub/i386-pc root/boot/grub/
