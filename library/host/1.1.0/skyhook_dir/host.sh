@@ -103,6 +103,12 @@ attempt() {
   set -e
 }
 
+# if_possible COMMAND...: like attempt, for a command that only sets variables.
+if_possible() {
+  attempt "$@"
+  ((STATUS)) || "$@"
+}
+
 config_digest() ([[ ! -d $1 ]] || { cd "$1" && sha256sum -- /dev/null *; })
 already_applied() { [[ $(config_digest "$CONFIG") == "$(config_digest "$LAST_GOOD")" ]]; }
 
@@ -112,6 +118,17 @@ return_to_last_good() {
   converge always
   rm -f "$WORK/changed"
   hand_over_to_watchdog
+}
+
+# Whatever stays written is handed over, or the watchdog would wait for the rest of it.
+undo_failed_edit() {
+  if ! already_applied; then
+    say 'returning to the previous config'
+    attempt return_to_last_good
+    ((STATUS)) || return 0
+    warn 'the previous config could not be restored completely'
+  fi
+  attempt hand_over_to_watchdog
 }
 
 # begin_stage NAME: sets CHANGE, which identifies what the stage is asked to do.
@@ -139,11 +156,7 @@ configure() {
   attempt converge always 2>"$WORK/errors"
   local failure=$STATUS
   end_kernel_changes
-  if ((failure)) && ! already_applied; then
-    say 'returning to the previous config'
-    attempt return_to_last_good
-    ((STATUS == 0)) || warn 'the previous config could not be restored completely'
-  fi
+  ((failure == 0)) || undo_failed_edit
   cat "$WORK/errors" >&2
   ((failure == 0)) || exit 1
   already_applied || save_config
@@ -182,7 +195,9 @@ uninstall() {
   lock_for_change
   plan_uninstall
   watch_stage
-  converge always
+  attempt converge always
+  end_kernel_changes
+  ((STATUS == 0)) || { hand_over_to_watchdog; exit 1; }
   [[ ! -L $LAST_GOOD ]] || rm -rf "$(readlink "$LAST_GOOD")" "$LAST_GOOD"
   finish_stage
 }

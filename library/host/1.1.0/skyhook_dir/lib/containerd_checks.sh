@@ -14,7 +14,7 @@ vet_containerd() {
   reject_missing_runtime
   reject_moved_socket
   reject_overriding_others
-  require_silent ignored_containerd_settings
+  require_silent ignored_in_dump
   require_start
   each_containerd_drop_in reject_lost_settings
   each_containerd_drop_in warn_about_runc_options
@@ -22,7 +22,6 @@ vet_containerd() {
 
 require_start() {
   local problem
-  write_candidate
   problem=$(start_problem "$WORK/candidate" "${CONTAINERD[@]}")
   [[ $problem ]] || return 0
   # Some hosts need what a scratch instance must not have, such as their real snapshotter.
@@ -51,6 +50,10 @@ ignored_containerd_settings() {
   write_candidate
   ! candidate_differs || has_scratch_root || return 0
   candidate_dump >"$WORK/after"
+  ignored_in_dump
+}
+
+ignored_in_dump() {
   each_containerd_drop_in print_ignored_setting
   is_wanted containerd "$(line_id config_path)" || return 0
   if grep -qE '^cri\.registry\.(mirrors\.|configs\.\S+\.tls\.)' "$WORK/after"; then

@@ -79,9 +79,13 @@ dump_with() {
 
 host_dump() { dump_with command; }
 
-# candidate_dump [PATH CONTENT-FILE]: with one file replaced.
+# candidate_dump [PATH CONTENT-FILE]: with one file replaced. Call write_candidate first.
 candidate_dump() {
-  write_candidate
-  (($# == 0)) || cp "$2" "$WORK/candidate/${1//\//|}"
-  if candidate_differs && has_scratch_root; then dump_with in_scratch_root "$WORK/candidate"; else host_dump; fi
+  local changes=$WORK/candidate
+  if (($#)); then
+    changes=$(mktemp -d "$WORK/variant.XXXXXX")
+    cp -rT "$WORK/candidate" "$changes"
+    cp "$2" "$changes/${1//\//|}"
+  fi
+  if [[ $(ls -A "$changes") ]] && has_scratch_root; then dump_with in_scratch_root "$changes"; else host_dump; fi
 }

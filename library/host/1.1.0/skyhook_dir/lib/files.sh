@@ -121,8 +121,8 @@ file_set() {
 }
 
 is_set_at_boot() { [[ $1 == /etc/@(sysctl.d|modules-load.d|tmpfiles.d)/zz-nodewright-* ]]; }
-enforce_if_set_at_boot() { ! is_set_at_boot "$1" || enforce_one file "$@"; }
-enforce_unless_set_at_boot() { is_set_at_boot "$1" || enforce_one file "$@"; }
+enforce_if_set_at_boot() { ! is_set_at_boot "$1" || for_setting enforce_one file "$@"; }
+enforce_unless_set_at_boot() { is_set_at_boot "$1" || for_setting enforce_one file "$@"; }
 
 file_restore() {
   local new=${1%/*}/.nodewright-new

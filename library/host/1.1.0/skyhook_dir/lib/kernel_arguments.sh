@@ -98,7 +98,8 @@ write_contested_arguments() {
   local CLAIM words arguments=() file=/etc/default/grub.d/zzz-nodewright-shared.cfg
   ! uses_grubby || return 0
   for CLAIM in "$CLAIMS"/argument/*; do
-    [[ -e $CLAIM/latest && -e $CLAIM/owners/$(<"$CLAIM/latest") && $(sort -u "$CLAIM"/owners/* | wc -l) != 1 ]] || continue
+    [[ -e $CLAIM/latest && -e $CLAIM/owners/$(<"$CLAIM/latest") ]] || continue
+    is_contested || continue
     read -ra words <"$CLAIM/owners/$(<"$CLAIM/latest")"
     arguments+=("${words[@]}")
   done

@@ -39,7 +39,8 @@ plan_mirrors() {
 plan_config_path() {
   local dump listed
   require_containerd
-  dump=$(KEEP_LINES=true candidate_dump)
+  KEEP_LINES=true write_candidate
+  dump=$(candidate_dump)
   directory=$(mirror_directory "$dump")
   if [[ $directory ]]; then want_line config_path "$directory" ''; return; fi
   [[ -z $(config_generator) ]] ||

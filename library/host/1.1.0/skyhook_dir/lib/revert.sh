@@ -25,8 +25,8 @@ restarted_readers() {
 # Whether some of the change has yet to take effect. That includes a stage that has not written all of it.
 awaits_interrupt() {
   local line restarted
-  [[ -e $WATCHDOG/written ]] || return 0
   ! has_rebooted || return 1
+  [[ -e $WATCHDOG/written ]] || return 0
   restarted=$'\n'$(restarted_readers)$'\n'
   while read -r line; do [[ $restarted == *$'\n'"${line%% *}"$'\n'* ]] || return 0; done <"$WATCHDOG/awaiting"
   return 1
@@ -70,7 +70,7 @@ probe() {
   problem=$(health_problem "$WATCHDOG/baseline")
   if [[ -z $problem ]]; then
     healthy=${healthy:-$now}
-    ((now - healthy < STABLE_SECONDS)) || { failing=''; confirm_trial; }
+    ((now - healthy < STABLE_SECONDS)) || { failing='' yielded=0; confirm_trial; }
   elif is_booting; then
     until=$((now + REVERT_AFTER)) healthy=''
   else
@@ -92,32 +92,46 @@ finish_watching() (
 )
 
 # revert CAUSE: does not return. The record comes first, so that no stage succeeds in the meantime.
+# One step that fails must not keep the others from running.
 revert() {
   local reboot=''
   say "reverting, because $1"
-  write_state "$WATCHDOG/reverting" <<<"$1"
-  write_state "$REVERTED" <<<"$(<"$WATCHDOG/change") $1"
-  end_blocking_stage
+  attempt record_revert "$1"
+  attempt end_blocking_stage
   lock_state
   is_armed || exit 0
   REVERTING=true REVERT_AFTER=$(<"$WATCHDOG/seconds")
-  unhide_trial_files
-  load_snapshot "$WATCHDOG/good"
-  find_containerd
-  converge attempt # one step that fails must not keep the others from running
-  save_config
-  rm -f "$BOOT/$OWNER/awaiting"
+  restore_last_good
   if has_rebooted && [[ $(awaiting_reboot) ]] && may_reboot; then
     reboot=true
   elif ! recover_services; then
     say "the old settings are back, but $(health_problem "$WATCHDOG/baseline")"
     if may_reboot; then reboot=true; else say 'not rebooting, because the node may be running workloads'; fi
   fi
+  record_revert "$1" # a full disk may have refused it above
   disarm_watchdog
   sync
-  systemctl daemon-reload
+  attempt systemctl daemon-reload
   [[ -z $reboot ]] || { say 'rebooting the drained node into its old settings'; systemctl --no-block reboot; }
   exit 0
+}
+
+record_revert() {
+  write_state "$WATCHDOG/reverting" <<<"$1"
+  write_state "$REVERTED" <<<"$(<"$WATCHDOG/change") $1"
+}
+
+restore_last_good() {
+  attempt unhide_trial_files
+  if_possible load_snapshot "$WATCHDOG/good"
+  if ((STATUS)); then
+    warn "cannot read the last good settings, so the host's original ones are restored"
+    plan_uninstall
+  fi
+  if_possible find_containerd
+  converge attempt
+  attempt save_config
+  rm -f "$BOOT/$OWNER/awaiting"
 }
 
 # The stage may be stuck in the very command that did the harm, such as the start of a unit.

@@ -106,9 +106,12 @@ take_over() {
   done
 }
 
+# for_setting COMMAND...: a revert restores every setting that it can.
+for_setting() { if [[ $REVERTING ]]; then attempt "$@"; else "$@"; fi; }
+
 enforce() {
-  each_wanted "$1" claim "$1" # all first, because setting one can change another
-  each_wanted "$1" enforce_one "$1"
+  each_wanted "$1" for_setting claim "$1" # all first, because setting one can change another
+  each_wanted "$1" for_setting enforce_one "$1"
 }
 
 claim() {
@@ -121,10 +124,10 @@ claim() {
   [[ ! -e $CLAIM/owners/$OWNER || $(<"$CLAIM/owners/$OWNER") != "$3" ]] || return 0
   ! is_shared || write_state "$CLAIM/latest" <<<"$OWNER"
   write_state "$CLAIM/owners/$OWNER" <<<"$3"
-  ! is_contested || warn "$WHERE: another package also sets $2, and fails until it has this value too"
+  ! is_shared || ! is_contested || warn "$WHERE: another package also sets $2, and fails until it has this value too"
 }
 
-is_contested() { is_shared && [[ $(sort -u "$CLAIM"/owners/* | wc -l) != 1 ]]; }
+is_contested() { [[ $(sort -u "$CLAIM"/owners/* | wc -l) != 1 ]]; }
 note_change() { say "$1 $2" >>"$WORK/changed"; }
 
 enforce_one() {
@@ -136,7 +139,7 @@ enforce_one() {
   "$1_set" "$2" "$3"
 }
 
-release() { each_removed "$1" release_one "$1"; }
+release() { each_removed "$1" for_setting release_one "$1"; }
 release_one() {
   if ! is_shared; then
     say "restoring: $1 $2"

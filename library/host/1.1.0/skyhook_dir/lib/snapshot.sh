@@ -35,7 +35,7 @@ load_snapshot() {
   local fields index WHERE='returning to the last good state'
   CONFIG=$1/config
   begin_plan
-  cp -r "$1/files" "$WORK/"
+  ln -sfn "$1/files" "$WORK/files"
   mapfile -d '' fields <"$1/settings"
   for ((index = 0; index < ${#fields[@]}; index += 4)); do
     want "${fields[@]:index:3}"

@@ -260,3 +260,20 @@ they_become_permanent_without_a_further_stage() {
   test ! -e /boot/nodewright-trial.img
   answers recheck host clean
 }
+
+a_trial_boot_panics() {
+  configure host revert-after 1m module_options.conf 'options loop max_part=3' blacklist.conf nbd grub.conf 'nosmt init=/bin/false'
+  roll_out host
+  will_reboot
+}
+
+the_next_boot_has_neither_its_arguments_nor_its_module_settings() {
+  rebooted_once
+  has_argument nosmt
+  journalctl -b -u systemd-modules-load | grep -q "Inserted module 'nbd'"
+  eventually is_unwatched
+  fails grep -r nbd /etc/modprobe.d
+  fails grep modprobe.d /proc/mounts
+  fails agent post-interrupt host
+  grep -q 'did not come up with the new kernel arguments or modules' /agent.log
+}

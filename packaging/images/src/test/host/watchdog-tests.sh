@@ -1,57 +1,9 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2016 # the stubs expand their own variables
-# Sequences that would take hours in a virtual machine. systemd, the kubelet, GRUB and the clock are stubs;
-# the part host-reverts of the end-to-end tests has the real ones.
+# When the watchdog is armed, what it reverts, and when it leaves.
 
-PATH=/usr/local/sbin:$PATH
-
-# stub NAME LINE...
-stub() { install -D -m 755 <(printf '%s\n' '#!/bin/bash' "${@:2}") "/usr/local/sbin/$1"; }
-
-# The kubelet does not start if one of its files has the word BAD.
-stub restart-kubelet 'kill "$(</stubs/pid)" 2>/dev/null; : >/stubs/pid; echo "$RANDOM$RANDOM" >/stubs/started' \
-  'grep -rqs BAD /etc/systemd/system/kubelet.service.d /etc/default/kubelet && exec /bin/sleep 0.2' \
-  '/stubs/kubelet -c "read -r _ <>/stubs/fifo" kubelet --healthz-port=0 </dev/null &>/dev/null 9>&- & echo $! >/stubs/pid; /bin/sleep 0.2'
-stub systemctl 'case $* in' \
-  'show*ActiveState\ kubelet*) echo active ;; show*InvocationID\ kubelet* | show*InactiveExit*kubelet*) cat /stubs/started ;;' \
-  'show*LoadState*) echo loaded ;; is-system-running) echo running ;; is-enabled*) echo disabled ;; restart\ kubelet*) restart-kubelet ;;' \
-  '*reboot) : >/stubs/rebooted ;; start\ stuck*) echo BAD >/etc/default/kubelet; restart-kubelet; /bin/sleep 500 ;; esac'
-# In the watchdog, each sleep takes a minute of uptime, and the watchdog is stopped after twelve.
-stub sleep '[[ -v ROUNDS ]] || exec /bin/sleep 0.1' 'echo "$(($(cut -d. -f1 /stubs/uptime) + 60)).0" >/stubs/uptime' \
-  'echo >>/stubs/rounds; (($(wc -l </stubs/rounds) < ROUNDS)) || kill $PPID'
-stub sync '[[ ! -e /stubs/kill || ! -e $(</stubs/kill) ]] || { rm /stubs/kill; kill -KILL 0; }'
-stub grub2-probe '[[ $1 != --target=fs ]] || echo xfs'
-stub grub2-mkrelpath 'echo "${1#/boot}"'
-stub grub2-editenv 'case $2 in list) cat "$1" ;; set) echo "$3" >"$1" ;; unset) : >"$1" ;; esac'
-install -D -m 755 /tests/grubby.sh /usr/sbin/grubby
-write /boot/entries/vmlinuz-5.14 'ro quiet'
-write /boot/grub2/grub.cfg 'next_entry custom.cfg'
-mkdir -p /stubs /run/systemd/system /etc/systemd/system
-cp /bin/bash /stubs/kubelet
-mkfifo /stubs/fifo
-touch /stubs/{pid,uptime,boot_id,cmdline}
-for file in uptime cmdline sys/kernel/random/boot_id; do mount --bind "/stubs/${file##*/}" "/proc/$file"; done
-
-# boot ARGUMENTS
-boot() {
-  echo "$RANDOM$RANDOM" >/stubs/boot_id
-  echo "$1" >/stubs/cmdline
-  echo 50.0 >/stubs/uptime
-  : >/boot/grub2/grubenv
-  restart-kubelet
-}
-boot 'ro quiet'
-
-is_watched() { [[ -e /var/lib/nodewright/host/watchdogs/test_${PACKAGE:-tuning} ]]; }
-kubelet_runs() { [[ -s /stubs/pid ]]; }
-default_entry() { [[ $(</boot/entries/vmlinuz-5.14) == "$1" ]]; }
-drop_in() { key service_kubelet.conf '[Service]' "Environment=$1=1"; }
-is_refused() { fails step "$1" && grep -q 'the host reverted this change' /output; }
-
-run_watchdog() {
-  : >/stubs/rounds
-  is_watched && { ROUNDS=${1:-12} step watch || (($? == 143)); }
-}
+# shellcheck source=packaging/images/src/test/host/machine.sh
+. /tests/machine.sh
 
 test_a_good_change_stays_and_the_watchdog_removes_itself() {
   drop_in GOOD
@@ -181,5 +133,60 @@ test_a_host_that_goes_down_with_a_sysctl_does_not_set_it_at_boot() {
   fails grep -rs arp_notify /etc/sysctl.d
   boot 'ro quiet'
   run_watchdog
+  is_refused config
+}
+
+# refuse_writes NAME: a file of that name can no longer be replaced or removed.
+refuse_writes() { for tool in mv rm; do stub $tool "[[ \${*: -1} != /etc/$1 ]] && exec /bin/$tool \"\$@\""; done; }
+
+installs_a_file() {
+  key files.conf '/etc/app file_a'
+  key file_a hello
+  installs
+  run_watchdog
+}
+
+test_the_watchdog_leaves_after_a_failed_repair() {
+  installs_a_file
+  echo edited >/etc/app
+  refuse_writes app
+  fails step config
+  run_watchdog
+  fails is_watched
+}
+
+test_the_watchdog_leaves_after_a_failed_uninstall() {
+  installs_a_file
+  refuse_writes app
+  fails step uninstall
+  run_watchdog
+  fails is_watched
+}
+
+test_the_watchdog_of_a_killed_stage_leaves_after_a_healthy_boot() {
+  drop_in GOOD
+  echo /etc/systemd/system/kubelet.service.d >/stubs/kill
+  fails setsid --wait bash -c "$(declare -f step); step config"
+  boot 'ro quiet'
+  run_watchdog
+  fails is_watched
+}
+
+test_a_file_that_cannot_be_restored_does_not_stop_the_revert() {
+  drop_in BAD
+  installs_a_file
+  refuse_writes app
+  restart-kubelet
+  run_watchdog 30
+  kubelet_runs
+}
+
+test_without_its_snapshot_the_revert_restores_the_original_settings() {
+  drop_in BAD
+  installs
+  rm -r /var/lib/nodewright/host/watchdogs/test_tuning/good
+  restart-kubelet
+  run_watchdog
+  kubelet_runs
   is_refused config
 }

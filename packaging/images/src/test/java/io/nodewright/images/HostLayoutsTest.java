@@ -14,18 +14,26 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the `host` package with real containerd 1.x and 2.x, and with stubs of grubby and systemd.
-@Tag("slow")
+@Tag("host")
 class HostLayoutsTest {
   private static final Path SCRIPTS = Path.of("src/test/host").toAbsolutePath();
+  private static final String CONTAINERD = "containerd iproute2 openssl";
 
   @TestFactory
-  List<DynamicTest> containerd1(@TempDir Path folder) throws IOException {
-    return host(folder).of("1", "containerd", "containerd-1", "grubby");
+  List<DynamicTest> grubbyAndRefusals(@TempDir Path folder) throws IOException {
+    return host(folder, "iproute2").of("1", "grubby", "refusal");
   }
 
+  @Tag("slow")
+  @TestFactory
+  List<DynamicTest> containerd1(@TempDir Path folder) throws IOException {
+    return host(folder, CONTAINERD).of("1", "containerd", "containerd-1");
+  }
+
+  @Tag("slow")
   @TestFactory
   List<DynamicTest> containerd2(@TempDir Path folder) throws IOException {
-    ShellTests tests = host(folder);
+    ShellTests tests = host(folder, CONTAINERD);
     Path cache = CacheDirectory.folder().resolve("nodewright-images/containerd-2");
     new ChildProcess(List.of(SCRIPTS.resolve("fetch-containerd-2.sh").toString(), cache.toString()))
         .run();
@@ -33,17 +41,18 @@ class HostLayoutsTest {
     return tests.of("2", "containerd", "containerd-2");
   }
 
+  @Tag("slow")
   @TestFactory
   List<DynamicTest> watchdog(@TempDir Path folder) throws IOException {
-    return host(folder).of("1", "watchdog");
+    return host(folder, CONTAINERD).of("1", "watchdog", "probe");
   }
 
-  private static ShellTests host(Path folder) throws IOException {
+  private static ShellTests host(Path folder, String packages) throws IOException {
     assumeTrue(
         System.getProperty("user.name").equals("root"),
         "needs root, to mount an overlay of the host");
     ShellTests tests = new ShellTests(SCRIPTS, folder);
-    tests.unpack("host", "containerd iproute2 openssl");
+    tests.unpack("host", packages);
     Catalog.resolve("host").writeTo(folder.resolve("package"));
     return tests;
   }

@@ -43,7 +43,9 @@ class LibraryGuestTest {
           "it_causes_exactly_one_reboot",
           "a_blacklist_reaches_the_initramfs",
           "only_the_trial_entry_gets_new_arguments_and_a_new_initramfs",
-          "they_become_permanent_without_a_further_stage");
+          "they_become_permanent_without_a_further_stage",
+          "a_trial_boot_panics",
+          "the_next_boot_has_neither_its_arguments_nor_its_module_settings");
 
   private static String output = "";
 
