@@ -17,6 +17,16 @@ public record InspectionPod(Inspection kind, String nodeWright, PackageRef ref) 
   /// An agent that predates inspections. It exits with 0 and reports nothing.
   public static final String EARLIER_AGENT = "example/earlier-agent:6.0.0";
 
+  /// The `MODE` of a package whose `needs-interrupt` step also judges its uninstall.
+  public static final String JUDGES_UNINSTALL = "judges-uninstall";
+
+  /// Whether the Pod belongs to such a package.
+  static boolean judgesUninstall(Pod pod) {
+    return pod.getSpec().getInitContainers().stream()
+        .flatMap(container -> container.getEnv().stream())
+        .anyMatch(each -> JUDGES_UNINSTALL.equals(each.getValue()));
+  }
+
   /// Empty for any other Pod.
   static Optional<InspectionPod> of(Pod pod) {
     return Inspection.of(
@@ -42,7 +52,10 @@ public record InspectionPod(Inspection kind, String nodeWright, PackageRef ref) 
       return "";
     }
     var installation = new Host.PackageInstallKey(nodeWright, ref.name());
-    var wanted = new Host.InstalledFiles(ref.version(), config, ref.version());
+    Host.InstalledFiles wanted =
+        agent.getEnv().stream().anyMatch(each -> each.getName().equals("NODEWRIGHT_UNINSTALL"))
+            ? Host.InstalledFiles.NOTHING
+            : new Host.InstalledFiles(ref.version(), config, ref.version());
     String result =
         switch (kind) {
           case PREFLIGHT, NONE -> error ? "invalid" : "valid";
@@ -61,7 +74,9 @@ public record InspectionPod(Inspection kind, String nodeWright, PackageRef ref) 
     if (host.loaded(installation, wanted)) {
       return "live";
     }
-    boolean written = host.installed(installation).equals(wanted);
+    // An uninstall is asked only once, so it gives its final answer.
+    boolean written =
+        wanted.equals(Host.InstalledFiles.NOTHING) || host.installed(installation).equals(wanted);
     return switch (host.activation(wanted)) {
       case LIVE -> "live";
       case DRAIN -> "drain";

@@ -141,7 +141,8 @@ final class PodSteps {
       case COPY -> {}
       case WORK, INTERRUPT -> {
         agent.ifPresent(each -> AgentCall.run(() -> each.finish(run)));
-        if (run.stage() == Stage.CONFIG) {
+        if (run.stage() == Stage.CONFIG
+            || (run.stage() == Stage.UNINSTALL && InspectionPod.judgesUninstall(pod))) {
           kubelet.host().reload(run.installation(), this::drained);
         }
         kubelet.host().worked(run);

@@ -61,7 +61,7 @@ final class OperatorProcess implements ReconcileHooks {
             fence,
             new ControllerSettings(
                 settings.engine(), settings.jobs(), "", instance, STALL_TIMEOUT, MAX_BACKLOG),
-            safeguards.planner(),
+            new SimulatedLibrary(safeguards.planner()),
             new SimulatedProbe(),
             this);
   }

@@ -103,6 +103,9 @@ final class InspectionGenerator {
       case 2 -> draft.optionalConfigInterrupts();
       default -> draft.optionalInterrupt().optionalConfigInterrupts();
     }
+    if (random.roll(2, "judges uninstall", nodeWright, name) == 0) {
+      draft.env(InspectionPod.JUDGES_UNINSTALL);
+    }
     if (roll(3) == 0) {
       // Runs that wait hours for a window would spend most of their time on rechecks.
       boolean waits = base.maintenance().night() != MaintenanceCalendar.ORDINARY;
