@@ -7,8 +7,8 @@
 # shellcheck source=library/common/1.0.0/skyhook_dir/lib/common.sh
 . "$STEP_ROOT/lib/common.sh" "$@"
 shopt -s extglob
-for part in config settings restarts files sysctl sysfs overrides kernel_arguments grubby trial_boot modules needed_modules \
-  systemd unit_checks processes containerd containerd_dump containerd_checks mirrors health snapshot watchdog revert; do
+for part in config settings restarts files sysctl sysfs overrides kernel_arguments default_kernel grubby trial_boot modules \
+  needed_modules systemd unit_checks processes containerd containerd_dump containerd_checks mirrors health snapshot watchdog revert; do
   # shellcheck disable=SC1090 # each is checked on its own
   . "$STEP_ROOT/lib/$part.sh"
 done
@@ -23,6 +23,7 @@ plan() {
   plan_sysctls
   plan_sysfs
   plan_kernel_arguments
+  plan_default_kernel
   plan_limits
   plan_files
   plan_systemd
@@ -49,7 +50,9 @@ converge() {
   "$@" release containerd
   "$@" release file
   "$@" release argument
+  "$@" release kernel
   "$@" enforce argument
+  "$@" enforce kernel
   "$@" each_wanted file claim file
   "$@" each_wanted file enforce_unless_set_at_boot
   "$@" enforce containerd
@@ -68,9 +71,10 @@ converge() {
   "$@" update_boot_files
 }
 
-# Prints what only a boot with other kernel arguments or another initramfs brings about.
+# Prints what only a boot with another kernel, other arguments or another initramfs brings about.
 awaiting_reboot() {
   each_wanted argument argument_pending
+  each_wanted kernel kernel_pending
   removed_arguments_pending
   each_wanted module module_pending
   restarts_pending | grep '^module ' || true

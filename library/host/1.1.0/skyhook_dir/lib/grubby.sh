@@ -8,12 +8,15 @@ CUSTOM_CFG=/boot/grub2/custom.cfg
 
 # That family ignores /etc/default/grub.d.
 uses_grubby() { have grubby && [[ ! -f $GRUB_CFG ]]; }
-grubby_field() { grubby --info=DEFAULT | sed -nE "s/^$1=\"?([^\"]*)\"?\$/\1/p"; }
 
-# Prints the default entry's arguments, with the edits that await their trial boot.
+# Describes the entry that the next boot uses, or that its trial entry is a copy of.
+grubby_entry() { if [[ -e $TRIAL/new-kernel ]]; then grubby "--info=/boot/vmlinuz-$(<"$TRIAL/new-kernel")"; else grubby --info=DEFAULT; fi; }
+grubby_field() { grubby_entry | sed -nE "s/^$1=\"?([^\"]*)\"?\$/\1/p"; }
+
+# Prints that entry's arguments, with the edits that await their trial boot.
 grubby_arguments() {
   local line id value
-  line=$(grubby --info=DEFAULT | sed -nE 's/^args="(.*)"$/\1/p')
+  line=$(grubby_entry | sed -nE 's/^args="(.*)"$/\1/p')
   [[ ! -e $TRIAL/edits ]] || while IFS='|' read -r id value _; do line=$(edit_arguments "$line" "$id" "$value"); done <"$TRIAL/edits"
   say "$line"
 }
@@ -90,9 +93,9 @@ other_custom_entries() { [[ ! -e $CUSTOM_CFG ]] || sed "/--id $TRIAL_ENTRY /,/^}
 # An entry in /boot/loader/entries could become the default by its sort order.
 write_grubby_trial_entry() {
   local kernel root image images=()
-  kernel=$(grubby --default-kernel) root=$(grubby_field root)
+  kernel=$(grubby_field kernel) root=$(grubby_field root)
   for image in $(grubby_field initrd); do
-    [[ $image != /boot/initramfs-$(uname -r).img || ! -e $TRIAL_INITRAMFS ]] || image=$TRIAL_INITRAMFS
+    [[ ! -e $TRIAL_INITRAMFS || $image != /boot/initramfs-$(<"$TRIAL/initramfs").img ]] || image=$TRIAL_INITRAMFS
     if [[ $image == /* ]]; then images+=("$(grub mkrelpath "$image")"); else images+=("$image"); fi
   done
   replace_content "$CUSTOM_CFG" <<<"$(

@@ -79,7 +79,7 @@ each_removed() {
 
 each_kind() {
   local _kind
-  for _kind in sysctl sysfs argument module unit containerd file; do "$1" "$_kind" "$2" "$_kind"; done
+  for _kind in sysctl sysfs argument kernel module unit containerd file; do "$1" "$_kind" "$2" "$_kind"; done
 }
 
 # Two packages with different values would undo each other's work at every repair. But if both are to

@@ -27,6 +27,8 @@ trial_has_failed() { has_had_trial_boot && ! is_trial_boot; }
 trial_failure() {
   if [[ $(grub_variable next_entry) == "$TRIAL_ENTRY" ]]; then
     say "the reboot did not use GRUB's one-time entry (with kexec or another boot loader, set revert-after: never)"
+  elif [[ -e $TRIAL/new-kernel ]]; then
+    say "it did not come up with kernel $(<"$TRIAL/new-kernel"), and booted $(uname -r)"
   else
     say 'it did not come up with the new kernel arguments or modules, and booted with the old ones'
   fi
@@ -85,6 +87,7 @@ unhide_trial_files() {
 
 boot_differences() {
   each_wanted argument argument_diff
+  each_wanted kernel kernel_diff
   each_removed argument print_unrestored argument
   changed_files | grep /modprobe.d/ || true
   ! is_trial_open || new_claims | grep -E '^argument |/modprobe\.d/' || true
@@ -98,12 +101,14 @@ freeze_default_entries() {
     printf "%s\n" "$GRUB_CMDLINE_LINUX" "$GRUB_CMDLINE_LINUX_DEFAULT" "$GRUB_DEFAULT"' 2>/dev/null)
   ((${#old[@]} == 3)) || die 'grub.conf: cannot read the kernel arguments in /etc/default/grub; put each variable on one line'
   [[ ${old[2]} != saved ]] || old[2]=$(grub_variable saved_entry)
-  [[ ${old[2]} == @(|0|gnulinux-simple-*) ]] || pinned=$(uname -r)
+  [[ ${old[2]} == @(|0|gnulinux-simple-*) || -e $KERNEL_DEFAULTS ]] || pinned=$(uname -r)
   make_directory "${TRIAL_DEFAULTS%/*}"
   write_state "$TRIAL_DEFAULTS" <<EOF
 # Managed by NodeWright. It is removed after the trial boot.
 export NODEWRIGHT_LINUX="\$GRUB_CMDLINE_LINUX" NODEWRIGHT_LINUX_DEFAULT="\$GRUB_CMDLINE_LINUX_DEFAULT $TRIAL_ARGUMENTS"
-export NODEWRIGHT_KERNEL=$pinned NODEWRIGHT_INITRAMFS_KERNEL=$(uname -r)
+NODEWRIGHT_KERNEL=\$(cat $TRIAL/new-kernel 2>/dev/null || echo "\${NODEWRIGHT_KERNEL:-$pinned}")
+NODEWRIGHT_INITRAMFS_KERNEL=\$(cat $TRIAL/initramfs 2>/dev/null || true)
+export NODEWRIGHT_KERNEL NODEWRIGHT_INITRAMFS_KERNEL
 GRUB_CMDLINE_LINUX=${old[0]@Q}
 GRUB_CMDLINE_LINUX_DEFAULT=${old[1]@Q}
 EOF
@@ -111,14 +116,27 @@ EOF
   schedule update-grub
 }
 
+# A newer kernel than the running one may be waiting for the same reboot.
+trial_kernel() {
+  local release
+  release=$(chosen_kernel)
+  # shellcheck disable=SC2016 # for the inner shell
+  [[ $release ]] || release=$(sh -c '. "$0"; echo "$NODEWRIGHT_KERNEL"' "$TRIAL_DEFAULTS")
+  [[ $release ]] || release=$(sed -nE '/^\s*linux/{s/.*vmlinu[xz]-(\S+).*/\1/p; q}' "$GRUB_CFG")
+  say "${release:-$(uname -r)}"
+}
+
 build_trial_initramfs() {
-  write_state "$TRIAL/initramfs" </dev/null
-  if [[ -e /boot/initrd.img-$(uname -r) ]] && have mkinitramfs; then
-    run mkinitramfs -o "$TRIAL_INITRAMFS" "$(uname -r)"
+  local release
+  release=$(trial_kernel)
+  write_state "$TRIAL/initramfs" </dev/null # no entry may use the image while it is being replaced
+  if [[ -e /boot/initrd.img-$release ]] && have mkinitramfs; then
+    run mkinitramfs -o "$TRIAL_INITRAMFS" "$release"
   else
-    run dracut --force "$TRIAL_INITRAMFS" "$(uname -r)"
+    run dracut --force "$TRIAL_INITRAMFS" "$release"
   fi
   sync "$TRIAL_INITRAMFS"
+  write_state "$TRIAL/initramfs" <<<"$release"
   uses_grubby || schedule update-grub
 }
 
@@ -129,6 +147,7 @@ close_unused_trial() {
   [[ $(grub_variable next_entry) != "$TRIAL_ENTRY" ]] || run grub editenv "$(grub_directory)/grubenv" unset next_entry
   [[ ! -e $TRIAL/initramfs ]] || schedule update-initramfs
   if uses_grubby; then close_grubby_trial; else schedule update-grub; fi
+  [[ ! -e $TRIAL/new-kernel ]] || make_default_kernel "$(<"$TRIAL/new-kernel")"
   rm -f "$TRIAL_GENERATOR" "$TRIAL_DEFAULTS" "$TRIAL_INITRAMFS" "$UNITS"/{,sysinit.target.wants/}"$TRIAL_UNIT"
   remove_directory "$UNITS/sysinit.target.wants"
   remove_directory "${TRIAL_DEFAULTS%/*}"
@@ -168,7 +187,7 @@ confirm_trial() (
 
 # With grubby, nothing else rewrites the trial entry when a new kernel becomes the default.
 refresh_trial_entry() (
-  uses_grubby && is_trial_open && [[ $(grubby --default-kernel) != "$(cat "$TRIAL/kernel" 2>/dev/null)" ]] || exit 0
+  uses_grubby && is_trial_open && [[ $(grubby_field kernel) != "$(cat "$TRIAL/kernel" 2>/dev/null)" ]] || exit 0
   lock_state
   select_trial_entry
 )

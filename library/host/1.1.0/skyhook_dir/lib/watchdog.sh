@@ -34,6 +34,7 @@ watch_stage() {
   if [[ $(new_claims) || $(differences) ]]; then
     arm_watchdog
   elif is_armed; then
+    has_rebooted || pod_directories >"$WATCHDOG/pods"
     describe_change
   elif ((REVERT_AFTER)) && [[ -d /run/systemd/system && $(awaiting_interrupt) ]]; then
     warn 'the host cannot revert this change by itself, because it was written without a watchdog'

@@ -190,3 +190,35 @@ test_without_its_snapshot_the_revert_restores_the_original_settings() {
   kubelet_runs
   is_refused config
 }
+
+# As os-updates does it, with its own schema.
+test_a_kernel_becomes_the_default_only_after_its_trial_boot() {
+  printf '\nKey: kernel\nName: kernel\n' >>/package/skyhook_dir/schema
+  stub uname 'echo 5.14'
+  for release in 5.15 5.16; do write /boot/entries/vmlinuz-$release 'ro quiet'; done
+  key kernel 5.14
+  installs
+  key kernel 5.15
+  installs
+  boot 'ro quiet'
+  run_watchdog
+  is_refused post-interrupt
+  key kernel 5.16
+  installs
+  [[ $(grubby --default-kernel) == *5.14 ]]
+  stub uname 'echo 5.16'
+  boot "$(sed -n 's/.*vmlinuz-5.16 //p' /boot/grub2/custom.cfg)"
+  run_watchdog
+  [[ $(grubby --default-kernel) == *5.16 ]]
+}
+
+test_the_trial_initramfs_is_that_of_a_kernel_that_awaits_the_same_reboot() {
+  write /boot/entries/vmlinuz-5.15 'ro quiet'
+  write /boot/initramfs-5.15.img old
+  stub dracut 'echo "$3" >"$2"'
+  key grub.conf nosmt
+  key blacklist.conf nouveau
+  installs
+  [[ $(</boot/nodewright-trial.img) == 5.15 ]]
+  grep -q 'initrd /nodewright-trial.img' /boot/grub2/custom.cfg
+}

@@ -36,6 +36,18 @@ preinstall() {
   dpkg --install "${files[@]}" >/dev/null
 }
 
+release() { echo "6.1.0-$1-amd64"; }
+
+publish_kernel() {
+  local release
+  release=$(release "$2")
+  install -D <(printf '#!/bin/sh\nrm -f /boot/*-%s\n' "$release") "/tmp/build/linux-image-$release-$2/DEBIAN/postrm"
+  SCRIPT="release=$release; $WRITE_KERNEL; ${3:-}" publish "$1" "linux-image-$release" "$2"
+  publish "$1" linux-image-amd64 "$2" "Depends: linux-image-$release"
+}
+
+preinstall_kernel() { preinstall linux-image-{6.1.0-1-,}amd64 && apt-mark auto linux-image-6.1.0-1-amd64; }
+
 version() { dpkg-query --show --showformat '${db:Status-Status} ${Version}' "$1" 2>/dev/null | sed -n 's/^installed //p' || true; }
 hold() { apt-mark hold "$1"; }
 requires() { echo "Depends: $1 (= $2)"; }

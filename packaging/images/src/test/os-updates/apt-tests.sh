@@ -67,3 +67,71 @@ test_holds_the_kernel_unless_the_gpu_module_is_rebuilt() {
 test_an_empty_security_source_is_clean() {
   answers recheck clean
 }
+
+test_security_takes_point_releases_and_the_fix_instead_of_a_phased_successor() {
+  preinstall point halted pinned
+  echo VERSION_CODENAME=woody >/etc/os-release
+  mkdir /repo/release
+  echo 'deb [trusted=yes] file:/repo/release ./' >>/etc/apt/sources.list
+  printf 'Package: pinned\nPin: version 1\nPin-Priority: 900\n' >/etc/apt/preferences
+  publish release point 2
+  publish security pinned 2
+  publish security halted 2
+  publish main halted 3 'Phased-Update-Percentage: 0'
+  index
+  rm /tmp/published
+  sed -i 's/^Suite: .*/Suite: stable\nCodename: woody\nLabel: Debian/' /repo/release/Release
+  configure
+  has point=2 halted=2 pinned=1
+  printed 'held back: pinned'
+}
+
+test_a_corrected_package_replaces_a_broken_one() {
+  preinstall app other
+  SCRIPT=false publish security app 2
+  publish security other 2
+  fails config 'could not install'
+  fails config 'cannot be finished'
+  publish security app 3
+  configure
+  has app=3 other=2
+  answers needs_interrupt live
+  printed '^nodewright.pin=.{10}$'
+}
+
+test_the_old_list_of_a_dead_source_is_not_used() {
+  preinstall app other
+  publish main other 2
+  publish security app 2
+  sed -i s/file:/copy:/ /etc/apt/sources.list
+  index
+  apt-get update
+  rm -r /tmp/published /repo/main
+  set_key updates all
+  configure
+  has app=2 other=1
+}
+
+test_a_program_that_runs_a_replaced_file_is_reported() {
+  cp /usr/bin/bash /usr/bin/daemon
+  daemon -c 'rm /usr/bin/daemon; sleep 600; true' &
+  eventually test ! -e /usr/bin/daemon
+  answers recheck clean
+  printed '^nodewright.inactive=1 daemon$'
+}
+
+test_an_update_that_cannot_fit_is_not_begun() {
+  preinstall app
+  publish security app 2 'Installed-Size: 2000000000'
+  fails config 'MiB in /usr, but only'
+  has app=1
+}
+
+test_the_journal_does_not_grow() {
+  preinstall app
+  for version in 2 3 4 5; do publish security app $version && configure; done
+  test "$(grep -c app /var/lib/nodewright/os-updates/*/journal)" = 3
+  set_key updates none
+  roll_back
+  has app=1
+}

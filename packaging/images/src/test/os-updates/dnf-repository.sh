@@ -32,8 +32,18 @@ preinstall() {
     files+=("/repo/main/noarch/$name-1-1.noarch.rpm")
     [[ -f ${files[-1]} ]] || publish main "$name" 1
   done
-  rpm --install --force-debian "${files[@]}"
+  rpm --install "${files[@]}" 2>/dev/null || rpm --install --force-debian "${files[@]}"
 }
+
+release() { echo "$1-1.noarch"; }
+
+publish_kernel() {
+  SCRIPT="release=$(release "$2"); $WRITE_KERNEL; ${3:-}
+%postun
+rm -f /boot/*-$(release "$2")" publish "$1" kernel "$2"
+}
+
+preinstall_kernel() { preinstall kernel; }
 
 version() { rpm --query --all --queryformat '%{VERSION}\n' "$1" | sort | paste -s -d ,; }
 hold() { echo "excludepkgs=$1" >>/etc/dnf/dnf.conf; }
@@ -41,11 +51,12 @@ requires() { echo "Requires: $1 = $2"; }
 replaces() { echo "Obsoletes: $1"; }
 remove_security_source() { rm /etc/yum.repos.d/security.repo; }
 
-mkdir -p /etc/{rpm,yum.repos.d}
+[[ -e /usr/bin/dnf ]] || ln -s dnf5 /usr/bin/dnf
+mkdir -p /etc/{dnf,rpm,yum.repos.d}
 # Debian enables this plugin, whose repository does not exist.
-find /usr/lib/python3 -path "*/dnf-plugins/local.py" -delete
-# Debian keeps the database in the home directory.
-printf '%s\n' '%_dbpath /var/lib/rpm' '%_buildhost test' >/etc/rpm/macros
+find /usr/lib -path "*/dnf-plugins/local.py" -delete
+# Debian keeps the database in the home directory. rpm 6 wants signatures, and hides /tmp from scripts.
+printf '%s\n' '%_dbpath /var/lib/rpm' '%_buildhost test' '%_pkgverify_level digest' '%__transaction_unshare %{nil}' >/etc/rpm/macros
 printf '[main]\nbest=True\ninstallonly_limit=2\n' >/etc/dnf/dnf.conf
 for name in main security; do
   printf '%s\n' "[test-$name]" "name=$name" "baseurl=file:///repo/$name" gpgcheck=0 skip_if_unavailable=True \

@@ -7,13 +7,15 @@
 #   preinstall NAME...                              installs version 1, and publishes it if necessary
 #   version NAME                                    prints the installed version, or nothing
 #   hold NAME                                       as an administrator would
+#   release N, publish_kernel SUITE N [SCRIPT]      a kernel and its initramfs take 1 MiB each
+#   preinstall_kernel                               installs the first
 #   requires NAME VERSION, replaces NAME            print a FIELD
 set -Eeuo pipefail
 shopt -s nullglob
 trap 'echo "FAILED at ${BASH_SOURCE[0]}:$LINENO: $BASH_COMMAND" >&2' ERR
 
 export SKYHOOK_DIR=/package STEP_ROOT=/package/skyhook_dir SKYHOOK_ROOT_DIR=/var/lib/skyhook/patch \
-  SKYHOOK_RESOURCE_ID=patch-uid-1_updates_1.0.0
+  SKYHOOK_RESOURCE_ID=patch-uid-1_updates_1.1.0
 
 fail() { echo "FAILED: $*" >&2; exit 1; }
 
@@ -75,6 +77,8 @@ eventually() {
 # A $SCRIPT that keeps its transaction open.
 # shellcheck disable=SC2034 # for the tests
 BLOCK='touch /tmp/started; until [ -e /tmp/continue ]; do sleep 0.1; done; echo continuing; touch /tmp/finished'
+# shellcheck disable=SC2016,SC2034 # for the repositories' scripts
+WRITE_KERNEL='head -c 1M /dev/zero | tee /boot/vmlinuz-$release >/boot/initrd.img-$release'
 
 cp /usr/share/base-passwd/passwd.master /etc/passwd
 cp /usr/share/base-passwd/group.master /etc/group

@@ -34,6 +34,7 @@ test_a_command_replaces_the_sentinel() {
   answers needs_interrupt live
   touch /run/reboot-required
   set_key reboot-sentinel-command $'sh -c "test -e /run/flag"\r'
+  configure
   answers needs_interrupt live
   touch /run/flag
   answers needs_interrupt interrupt
@@ -45,6 +46,7 @@ test_only_a_newer_kernel_of_the_same_flavor_needs_a_reboot() {
   local rest
   rest=$(uname -r | cut -d . -f 2-)
   touch "/boot/vmlinuz-2.$rest" "/boot/vmlinuz-100.$rest+debug" /boot/vmlinuz-0-rescue-1f
+  configure
   step post_interrupt_check
   touch "/boot/vmlinuz-100.$rest"
   answers needs_interrupt interrupt

@@ -18,12 +18,13 @@ test_holds_survive_dependency_resolution_and_nothing_is_removed() {
   answers recheck clean
 }
 
-test_a_superseded_security_fix_is_installed() {
-  preinstall app
+test_a_security_fix_is_installed_although_its_successor_is_held_back() {
+  preinstall app containerd
   publish security app 2
-  publish main app 3
+  publish main app 3 "$(requires containerd 2)"
+  publish main containerd 2
   configure
-  has app=3
+  has app=2
 }
 
 test_an_allowed_runtime_is_updated_only_after_a_drain() {
@@ -58,11 +59,11 @@ test_a_later_update_fails_no_check() {
   step post_interrupt_check
 }
 
-test_an_unreachable_repository_is_never_clean() {
+test_a_host_without_a_readable_security_source_is_never_clean() {
   set_key drain always
   index
-  rm -r /tmp/published /repo/main
-  rejected 'cannot read a repository: .*main.*; check'
+  rm -r /tmp/published /repo/security
+  rejected 'cannot read a repository: .*security.*; check'
 }
 
 test_security_needs_a_source() {

@@ -14,6 +14,8 @@ import java.util.SortedMap;
 ///
 /// @param digest of its files, from the catalog
 /// @param base a library directory whose files the package also includes; may be empty
+/// @param includes `NAME:VERSION` of a package whose scripts it has in `skyhook_dir/NAME`; may be
+///   empty
 /// @param judgesEdits whether its `needs-interrupt` step can tell which config edits need the
 ///   interrupt
 /// @param judgesUninstall whether that step can tell the same of an uninstall
@@ -24,6 +26,7 @@ public record LibraryPackage(
     String summary,
     String description,
     String base,
+    String includes,
     boolean judgesEdits,
     boolean judgesUninstall,
     List<ConfigKey> keys) {
@@ -45,6 +48,7 @@ public record LibraryPackage(
         first.get("Summary"),
         first.get("Description"),
         first.get("Base"),
+        first.get("Includes"),
         first.get("Judges-Edits").equals("yes"),
         first.get("Judges-Uninstall").equals("yes"),
         schema.stream().skip(1).map(ConfigKey::new).toList());
@@ -82,7 +86,15 @@ public record LibraryPackage(
 
   /// The content of each file, by its path in the package.
   SortedMap<String, String> files() throws IOException {
-    return new PackageFiles(name + "/" + version, digest).read(base);
+    SortedMap<String, String> files = new PackageFiles(name + "/" + version, digest).read(base);
+    if (!includes.isEmpty()) {
+      LibraryPackage other = Catalog.resolve(includes);
+      for (Map.Entry<String, String> each : other.files().entrySet()) {
+        String path = each.getKey().replace("skyhook_dir/", "skyhook_dir/" + other.name + "/");
+        files.putIfAbsent(path, each.getValue());
+      }
+    }
+    return files;
   }
 
   /// Writes the package's files. Jars store no permissions, so files that start with `#!` are made

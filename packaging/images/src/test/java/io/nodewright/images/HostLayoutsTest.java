@@ -2,7 +2,6 @@ package io.nodewright.images;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nodewright.images.process.ChildProcess;
 import io.nodewright.library.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,10 +33,8 @@ class HostLayoutsTest {
   @TestFactory
   List<DynamicTest> containerd2(@TempDir Path folder) throws IOException {
     ShellTests tests = host(folder, CONTAINERD);
-    Path cache = CacheDirectory.folder().resolve("nodewright-images/containerd-2");
-    new ChildProcess(List.of(SCRIPTS.resolve("fetch-containerd-2.sh").toString(), cache.toString()))
-        .run();
-    Files.copy(cache.resolve("containerd"), folder.resolve("root/containerd-2"));
+    new ShellTests(SCRIPTS, folder.resolve("sid")).unpackUnstable("containerd-2", "containerd");
+    Files.copy(folder.resolve("sid/root/usr/bin/containerd"), folder.resolve("root/containerd-2"));
     return tests.of("2", "containerd", "containerd-2");
   }
 

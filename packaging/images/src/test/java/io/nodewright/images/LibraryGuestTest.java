@@ -45,7 +45,12 @@ class LibraryGuestTest {
           "only_the_trial_entry_gets_new_arguments_and_a_new_initramfs",
           "they_become_permanent_without_a_further_stage",
           "a_trial_boot_panics",
-          "the_next_boot_has_neither_its_arguments_nor_its_module_settings");
+          "the_next_boot_has_neither_its_arguments_nor_its_module_settings",
+          "a_kernel_without_an_initramfs_does_not_become_the_default",
+          "a_new_kernel_panics",
+          "the_host_returns_to_its_old_kernel_and_does_not_try_again",
+          "a_good_kernel_shares_its_trial_with_an_argument",
+          "both_become_permanent");
 
   private static String output = "";
 

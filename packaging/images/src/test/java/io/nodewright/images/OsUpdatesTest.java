@@ -23,25 +23,38 @@ class OsUpdatesTest {
   private static final Path SCRIPTS = Path.of("src/test/os-updates").toAbsolutePath();
   private static final String APT = "apt-utils dpkg";
   private static final String DNF = "dnf dnf-plugins-core createrepo-c rpm";
+  private static final String DNF_5 = "dnf5 createrepo-c rpm";
 
   @TestFactory
   List<DynamicTest> apt(@TempDir Path folder) throws IOException {
     unpack(folder, "apt", APT);
-    return tests(folder, "apt", "basic", "update", "apt", "reboot");
-  }
-
-  @TestFactory
-  @Tag("slow")
-  List<DynamicTest> dnf(@TempDir Path folder) throws IOException {
-    unpack(folder, "dnf", DNF);
-    return tests(folder, "dnf", "basic");
+    return tests(folder, "apt", "basic", "round", "kernel", "reboot");
   }
 
   @Tag("slow")
   @TestFactory
-  List<DynamicTest> dnfEdgeCases(@TempDir Path folder) throws IOException {
+  List<DynamicTest> aptEdgeCases(@TempDir Path folder) throws IOException {
+    unpack(folder, "apt", APT);
+    return tests(folder, "apt", "update", "apt");
+  }
+
+  @Tag("slow")
+  @TestFactory
+  List<DynamicTest> dnf4(@TempDir Path folder) throws IOException {
     unpack(folder, "dnf", DNF);
-    return tests(folder, "dnf", "update", "dnf");
+    return dnfTests(folder);
+  }
+
+  @Tag("slow")
+  @TestFactory
+  List<DynamicTest> dnf5(@TempDir Path folder) throws IOException {
+    new ShellTests(SCRIPTS, folder).unpackUnstable("os-updates-dnf5", DNF_5);
+    Catalog.resolve("os-updates").writeTo(folder.resolve("package"));
+    return dnfTests(folder);
+  }
+
+  private static List<DynamicTest> dnfTests(Path folder) throws IOException {
+    return tests(folder, "dnf", "basic", "round", "kernel", "update", "dnf");
   }
 
   @Tag("slow")
@@ -64,7 +77,7 @@ class OsUpdatesTest {
 
   private static void unpack(Path folder, String manager, String packages) throws IOException {
     new ShellTests(SCRIPTS, folder).unpack("os-updates-" + manager, packages);
-    Catalog.find("os-updates", "1.0.0").orElseThrow().writeTo(folder.resolve("package"));
+    Catalog.resolve("os-updates").writeTo(folder.resolve("package"));
   }
 
   private static List<DynamicTest> tests(Path folder, String manager, String... topics)

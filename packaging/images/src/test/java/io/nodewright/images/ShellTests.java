@@ -32,6 +32,17 @@ record ShellTests(Path scripts, Path folder) {
         debian.fetch(List.of((BASE + packages).split(" ", -1))), folder.resolve("root"));
   }
 
+  /// Like [#unpack], from Debian's unstable suite.
+  void unpackUnstable(String cacheName, String packages) throws IOException {
+    AptAssumptions.assumeApt();
+    List<String> command = new ArrayList<>();
+    command.add(scripts.resolveSibling("sid-packages.sh").toString());
+    command.add(CacheDirectory.folder().resolve("nodewright-images/" + cacheName).toString());
+    command.add(folder.resolve("root").toString());
+    command.addAll(List.of((BASE + packages).split(" ", -1)));
+    new ChildProcess(command).run();
+  }
+
   /// @param variant the first argument of the directory's `host.sh`
   List<DynamicTest> of(String variant, String... topics) throws IOException {
     List<DynamicTest> tests = new ArrayList<>();

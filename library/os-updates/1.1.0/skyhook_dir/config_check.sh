@@ -11,5 +11,5 @@ select_manager
 installed | awk '
   FILENAME != ARGV[2] { present[$1]; present[$1, $2]; next }
   !($1 in present) || ($1, $2) in present
-' - "$OWN_STATE/last-plan" >"$WORK/missing"
+' - <(sed '0,/^$/d' "$OWN_STATE/last-plan") >"$WORK/missing"
 [[ ! -s $WORK/missing ]] || die "$(summarize "$MANAGER did not update" "$WORK/missing"); see $LOG on this host"

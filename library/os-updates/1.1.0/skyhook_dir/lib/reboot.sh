@@ -28,9 +28,25 @@ ask_sentinel_command() {
   esac
 }
 
-# The start of PID 1 in seconds since the epoch, which is also right for a node that is a container.
+# report_reboot REASON: also reports since when, as far as the files show it.
+report_reboot() {
+  local since=0 release
+  release=$(newer_kernels | sed -n 1p)
+  case $1 in
+    "$SENTINEL exists") since=$(stat -L -c %W "$SENTINEL") && ((since > $(boot_time))) || since=$(stat -L -c %Y "$SENTINEL") ;;
+    kernel*) since=$(stat -c %Z "/boot/vmlinuz-${release:-$RUNNING}" 2>/dev/null) || since=0 ;;
+  esac
+  ((since)) || since=$(date +%s)
+  say "nodewright.reboot=$since"
+  say "reboot required: $1"
+}
+
+# The start of PID 1 in seconds since the epoch, which is also right for a node that is a container, unless
+# that has a boot time of its own.
 boot_time() {
-  say $(($(sed -n 's/^btime //p' /proc/stat) + $(sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20) / 100))
+  local boot start
+  boot=$(sed -n 's/^btime //p' /proc/stat) start=$(sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20)
+  if grep -q ' /proc/stat ' /proc/self/mountinfo; then say "$boot"; else say $((boot + start / 100)); fi
 }
 
 # A sentinel on disk outlives the reboot that it asked for. One in /run counts whatever the clock did.
@@ -45,22 +61,13 @@ sentinel_returned() {
 }
 
 kernel_updated() {
-  local running newest image release
-  running=$(uname -r)
-  newest=$running
-  for image in /boot/vmlinu[xz]-* /lib/modules/*/vmlinuz; do
-    release=${image%/vmlinuz}
-    release=${release##*/}
-    release=${release#vmlinu?-}
-    # The letters tell flavors apart, such as cloud, debug and rescue.
-    [[ ${release//[^a-z]/} == "${running//[^a-z]/}" ]] || continue
-    printf '%s\n' "${release%%[a-z]*}" "${newest%%[a-z]*}" | sort --version-sort --check=quiet || newest=$release
-  done
-  if [[ $newest != "$running" ]]; then
-    say "kernel $newest is installed, but $running is running"
-  elif [[ -f /boot/vmlinuz-$running && $(stat -c %W "/boot/vmlinuz-$running") -gt $(boot_time) ]]; then
+  local next
+  next=$(next_kernel)
+  if [[ $next != "$RUNNING" ]]; then
+    say "kernel $next is installed, but $RUNNING is running"
+  elif [[ -f /boot/vmlinuz-$RUNNING && $(stat -c %W "/boot/vmlinuz-$RUNNING") -gt $(boot_time) ]]; then
     # Debian publishes some fixes under the same release name.
-    say "kernel $running was replaced after it booted"
+    say "kernel $RUNNING was replaced after it booted"
   fi
 }
 

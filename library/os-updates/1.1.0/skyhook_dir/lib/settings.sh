@@ -1,20 +1,27 @@
 # shellcheck shell=bash disable=SC2034 # the variables are for the other files
 # Loads the package. Each step sources this file first, with its arguments.
 
-for part in common config holds journal manager reboot; do
+# shellcheck source=/dev/null
+. "$STEP_ROOT/lib/common.sh"
+OWN_STATE=$STATE/os-updates/$OWNER
+LOG=/var/log/nodewright-os-updates.log
+for part in config holds journal manager reboot kernels boot report; do
   # shellcheck source=/dev/null
   . "$STEP_ROOT/lib/$part.sh"
 done
+DIGEST=$({ cd "$CONFIG" 2>/dev/null && sha256sum -- /dev/null * || true; } | sha256sum | cut -c 1-16)
 
-OWN_STATE=$STATE/os-updates/$OWNER
-LOG=/var/log/nodewright-os-updates.log
-# A stage is not told whether the node is drained, so needs-interrupt leaves this note when it is not.
-LIVE_NOTE=/run/nodewright-os-updates.$OWNER.live
+# A stage is not told whether the node is drained, nor needs-interrupt whether config has just run. So
+# each leaves a note: the answer, "configured", or "configured-live" if the node was not drained.
+NOTE=/run/nodewright-os-updates.$OWNER.note
+write_note() { say "$DIGEST $1" >"$NOTE"; }
+last_note() { [[ ! -f $NOTE ]] || sed -n "s/^$DIGEST //p" "$NOTE"; }
+is_in_service() { [[ $(last_note) == *live ]]; }
 
 read_settings() {
   local key timeout
   validate_config
-  for key in updates drain reboot-sentinel lock-timeout; do
+  for key in updates drain reboot-sentinel lock-timeout revert-after; do
     [[ $(value "$key" '') != *$'\n'* ]] || die "$key: has several lines; expected one value"
   done
   UPDATES=$(value updates security)

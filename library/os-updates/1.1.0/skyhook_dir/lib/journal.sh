@@ -8,15 +8,27 @@ journal() { [[ ! -f $OWN_STATE/journal ]] || cat "$OWN_STATE/journal"; }
 
 last_selection() { journal | sed -n 's/^@ //p' | tail -n 1; }
 
-# record PLAN
+# record PLAN. In last-plan, the plans of failed attempts precede an empty line.
 record() {
   {
-    journal
+    if [[ -s $1 ]]; then compact_journal; else journal; fi
     [[ $(last_selection) == "$SELECTION" ]] || say "@ $SELECTION"
     cat "$1"
   } >"$WORK/journal"
   write_state "$OWN_STATE/journal" <"$WORK/journal"
-  write_state "$OWN_STATE/last-plan" <"$1"
+  {
+    [[ ! -e $OWN_STATE/unfinished ]] || sed '/^$/d' "$OWN_STATE/last-plan" | sort -u
+    [[ ! -s $1 ]] || { say '' && cat "$1"; }
+  } | write_state "$OWN_STATE/last-plan"
+  touch "$OWN_STATE/unfinished"
+}
+
+# Of each selection, a rollback needs only a package's first old version, and whether the current one is ours.
+compact_journal() {
+  journal | awk '
+    FILENAME == ARGV[1] { present[$1]; present[$1, $2]; next }
+    $1 == "@" { section++; print; next }
+    $1 in present && !seen[section, $0]++ && (!seen[section, $1]++ || ($1, $3) in present)' <(installed) -
 }
 
 # Writes the plans since this selection was last in effect to $WORK/undone, and the rest to $WORK/kept.

@@ -3,11 +3,15 @@
 # apt.sh and dnf.sh both define these functions:
 #
 #   installed           prints NAME VERSION for each package
-#   lock_holder         prints the ID of the process that has the package lock, if any
-#   interrupted         whether a transaction was left unfinished
-#   finish_interrupted  completes it, or returns 1 (apt only)
-#   refresh             downloads the repositories' metadata into $SCRATCH
-#   plan_updates        writes $WORK/plan, and to $WORK/available the updates that there are without holds
+#   finish_interrupted  completes an unfinished transaction, or returns 1 (apt only)
+#   refresh             downloads the repositories' metadata into $SCRATCH, and lists the dead ones in $WORK/unreadable
+#   can_list_updates    whether the repositories that were read are enough to tell what is pending
+#   find_updates        writes to $WORK/available the updates that there are without holds
+#   versions            prints NAME VERSION for everything in the repositories
+#   plan_updates        writes $WORK/plan, without the versions in $WORK/skipped
+#   require_plan_space  fails if the plan does not fit
+#   unused_kernels      prints the packages of the kernels that can be removed
+#   remove_packages     removes those that it is given, or returns 1 if others would go with them
 #   install_updates     carries out that plan
 #   plan_downgrade FILE prints what it takes to carry out the plan in FILE, or returns 1
 #   downgrade FILE      carries it out
@@ -15,15 +19,35 @@
 select_manager() {
   if have apt-get && [[ -s /var/lib/dpkg/status ]]; then
     MANAGER=apt
-  elif have dnf && have rpm && [[ $(readlink -f "$(command -v dnf)") != */@(dnf5|microdnf|tdnf) ]]; then
+  elif have dnf && have rpm && [[ $(readlink -f "$(command -v dnf)") != */@(microdnf|tdnf) ]]; then
     MANAGER=dnf
   else
-    die "updates: $(distribution) is not supported, because it uses neither apt nor dnf 4; set updates to none to only reboot"
+    die "updates: $(distribution) is not supported, because it uses neither apt nor dnf; set updates to none to only reboot"
   fi
   require_writable /usr updates
   # shellcheck source=/dev/null
   . "$STEP_ROOT/lib/$MANAGER.sh"
+  # shellcheck source=/dev/null
+  [[ $MANAGER != dnf || $(readlink -f "$(command -v dnf)") != */dnf5 ]] || . "$STEP_ROOT/lib/dnf5.sh"
 }
+
+# Prints the ID of a process that is changing packages. unattended-upgrades releases dpkg's locks between its steps.
+lock_holder() {
+  local pid
+  pid=$(cat /var/lib/dnf/rpmdb_lock.pid 2>/dev/null) || true
+  if [[ $pid && -d /proc/$pid ]]; then say "$pid"; return; fi
+  file_lock_holder /var/lib/dpkg/lock{-frontend,} /run/{unattended-upgrades,dnf/rpmtransaction}.lock {/var/lib,/usr/lib/sysimage}/rpm/.rpm.lock
+}
+
+# rpm has no transaction to resume. dnf reports duplicates that are in the way of an update.
+unfinished_packages() {
+  local unmerged=(/var/lib/dpkg/updates/[0-9]*)
+  have dpkg-query && [[ -s /var/lib/dpkg/status ]] || return 0
+  # shellcheck disable=SC2016 # dpkg-query expands these
+  dpkg-query --show --showformat '${db:Status-Status} ${Package}\n' | sed -nE 's/^(half-|unpacked|triggers-)\S* //p'
+  ((${#unmerged[@]} == 0)) || say dpkg
+}
+interrupted() { [[ $(unfinished_packages) ]]; }
 
 # Metadata and downloads are too large for $WORK, which is in memory.
 make_scratch() {
@@ -42,10 +66,11 @@ outside_pod() {
   "${scope[@]}" setsid --wait "$@"
 }
 
-# Writes the plan to $WORK/plan, and prints a summary. Gives up before the inspection would time out.
+# inspect_updates [check-space]: writes plan, held-back and unreadable to $WORK, and prints a summary.
+# Gives up before the inspection would time out.
 inspect_updates() {
   local status=0
-  outside_pod timeout --kill-after 10 7m "$BASH" "$STEP_ROOT/lib/worker.sh" inspect "$WORK/plan" || status=$?
+  outside_pod timeout --kill-after 10 7m "$BASH" "$STEP_ROOT/lib/worker.sh" inspect "$WORK" "$@" || status=$?
   ((status != 124)) || die "$MANAGER did not list the updates within 7 minutes; check this host's access to its repositories"
   return "$status"
 }

@@ -31,7 +31,7 @@ held() {
 
 # Unless DKMS or akmods rebuilds the module, a new kernel would boot without its GPUs.
 gpu_module_is_prebuilt() {
-  local sources=(/var/lib/dkms/nvidia*/*/source /usr/src/akmods/nvidia*)
+  local sources=(/var/lib/dkms/nvidia{,-current*,-open,-srv,-tesla*}/*/source /usr/src/akmods/nvidia*)
   ((${#sources[@]} == 0)) &&
     [[ $(find "/lib/modules/$(uname -r)/" -name 'nvidia*-uvm.ko*' -o -name 'nvidia.ko*' 2>/dev/null) ]]
 }

@@ -1,0 +1,143 @@
+# shellcheck shell=bash
+# Runs the package manager for a step, in a process that can leave the pod.
+#
+#   worker.sh inspect DIRECTORY [check-space]   writes plan, held-back and unreadable there
+#   worker.sh change PID                        updates or rolls back, for the step with that process ID
+
+# shellcheck source=/dev/null
+. "$STEP_ROOT/lib/settings.sh"
+
+require_repositories() {
+  can_list_updates && return
+  cp "$WORK/refresh" "$WORK/output"
+  fail "$MANAGER cannot read a repository" "check this host's sources and its access to them"
+}
+
+# Each new plan can bring in other dependencies.
+limit_to_pin() {
+  local before
+  cp "$WORK/plan" "$WORK/unlimited"
+  while outside_pin <"$WORK/plan" >"$WORK/untried" && [[ -s $WORK/untried ]]; do
+    before=$(<"$WORK/plan")
+    versions | named_in "$WORK/untried" | outside_pin >>"$WORK/skipped"
+    plan_updates
+    [[ $(<"$WORK/plan") != "$before" ]] || : >"$WORK/plan"
+  done
+  summarize 'left for the next round' <(outside_pin <"$WORK/unlimited")
+}
+
+plan() {
+  require_repositories
+  find_updates
+  plan_updates
+  not_named_in "$WORK/plan" <"$WORK/available" >"$WORK/held-back"
+  [[ -z $PIN ]] || limit_to_pin
+  # The host's configuration can override holds, as with dnf's disable_excludes.
+  held <"$WORK/plan" >"$WORK/forbidden"
+  [[ ! -s $WORK/forbidden ]] ||
+    die "$(summarize "$MANAGER would change held packages" "$WORK/forbidden"); check what overrides holds in this host's $MANAGER configuration"
+  if [[ -s $WORK/held-back && $(held <<<$'kernel\nlinux-image-generic' | wc -l) == 2 ]] && gpu_module_is_prebuilt; then
+    say 'kernel updates are held back, because nothing would rebuild the NVIDIA module'
+  fi
+  summarize 'could not read' "$WORK/unreadable"
+  summarize 'held back' "$WORK/held-back"
+  summarize 'pending updates' "$WORK/plan"
+}
+
+inspect() {
+  refresh
+  plan
+  # No node is drained for updates that cannot fit.
+  [[ $# == 1 || ! -s $WORK/plan || ! -f $OWN_STATE/kernels || $(unused_kernels) ]] || check_space
+  cp "$WORK"/{plan,held-back,unreadable} "$1"
+}
+
+check_space() {
+  ! installs_kernel "$WORK/plan" || require_space_for_kernel
+  require_plan_space
+}
+
+remove_unused_kernels() {
+  local unused
+  mapfile -t unused < <(unused_kernels 2>/dev/null)
+  ((${#unused[@]} == 0)) || remove_packages "${unused[@]}" || warn "could not remove the unused ${unused[*]}"
+}
+
+# A full /boot may be why it was interrupted.
+recover() {
+  say 'finishing an interrupted dpkg run'
+  installed >"$WORK/before"
+  finish_interrupted || { remove_unused_kernels && finish_interrupted; } ||
+    fail 'an interrupted dpkg run cannot be finished' 'a retry installs a corrected version once there is one'
+  installed | awk 'FILENAME == ARGV[1] { old[$1] = $2; next } old[$1] "" != $2 "" { print $1, (old[$1] == "" ? "-" : old[$1]), $2 }' \
+    "$WORK/before" - >"$WORK/corrected"
+  record "$WORK/corrected"
+}
+
+# On the Red Hat family, the installation makes a new kernel the default again.
+install_plan() {
+  local status=0
+  ! installs_kernel "$WORK/plan" || keep_running_kernel
+  install_updates || status=$?
+  cp "$WORK/output" "$WORK/transaction"
+  ! installs_kernel "$WORK/plan" || keep_running_kernel
+  cp "$WORK/transaction" "$WORK/output"
+  ((status == 0)) || fail "$MANAGER could not install the updates" "see $LOG on this host; a retry installs a corrected version once there is one"
+}
+
+# A transaction outlives its step, but none begins without it: the node may be back in service.
+require_step() { kill -0 "$STEP" 2>/dev/null || die 'the step was cancelled'; }
+
+update() {
+  if ! can_list_updates && [[ $(last_note) == drain || $(reboot_reason) ]]; then
+    warn "$(summarize 'installing nothing, because these sources could not be read' "$WORK/unreadable")"
+    record /dev/null
+    return
+  fi
+  if interrupted; then recover; fi
+  remove_unused_kernels
+  plan
+  [[ ! -s $WORK/plan ]] || check_space
+  if needs_drain "$WORK/plan" && is_in_service; then
+    # They appeared after needs-interrupt answered. It is asked again, and then config runs again.
+    say 'these updates wait for a drain'
+    : >"$WORK/plan"
+  fi
+  require_step
+  record "$WORK/plan"
+  [[ -s $WORK/plan ]] || { say 'nothing to install' && return; }
+  install_plan
+  summarize installed "$WORK/plan"
+}
+
+roll_back() {
+  # A package that cannot be configured may be the reason for the rollback.
+  if interrupted; then finish_interrupted || true; fi
+  plan_rollback
+  require_step
+  [[ ! -s $WORK/plan ]] || downgrade "$WORK/plan" ||
+    fail "$MANAGER could not roll back the updates" "see $LOG on this host"
+  write_state "$OWN_STATE/journal" <"$WORK/kept"
+  record /dev/null
+  summarize 'rolled back' "$WORK/plan"
+}
+
+change() {
+  STEP=$1
+  # The kubelet makes a pod's processes the first victims when the node runs out of memory.
+  { echo 0 >/proc/self/oom_score_adj; } 2>/dev/null || true
+  refresh
+  await_lock 'the package lock' lock_holder
+  require_step
+  if rollback_is_due; then roll_back; else update; fi
+}
+
+read_settings
+select_manager
+make_scratch
+: >"$WORK/skipped"
+# Exit here, because a retry may replace this file while bash still reads it.
+case $1 in
+  inspect) inspect "${@:2}"; exit ;;
+  change) change "$2"; exit ;;
+esac
