@@ -12,7 +12,7 @@ data:
     local ready, stalled, budget = current.Ready, current.Stalled, current.BudgetExhausted
     if ready == nil then
       return { status = "Progressing", message = "Waiting for the operator" }
-    elseif ready.status == "True" then
+    elseif ready.status == "True" or ready.reason == "AwaitingMaintenanceWindow" then
       return { status = "Healthy", message = ready.message }
     elseif stalled ~= nil and stalled.status == "True" then
       return { status = "Degraded", message = stalled.message }

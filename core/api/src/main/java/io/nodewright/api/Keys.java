@@ -39,6 +39,10 @@ public final class Keys {
   /// Annotation: pauses the NodeWright's rollout if its value is exactly [#TRUE].
   public static final String PAUSE = PREFIX + "pause";
 
+  /// Label: marks a NodeWright of `kubectl nodewright node reboot`, if its value is exactly
+  /// [#TRUE]. It neither waits for other NodeWrights nor holds them.
+  public static final String REBOOT_REQUEST = PREFIX + "reboot-request";
+
   /// Annotation: skips the NodeWright if its value is exactly [#TRUE].
   public static final String DISABLE = PREFIX + "disable";
 

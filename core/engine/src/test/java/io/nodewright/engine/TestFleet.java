@@ -890,6 +890,7 @@ public final class TestFleet {
   private void applyAction(Action action) {
     lastActions.add(action);
     allActions.add(action);
+    hosts.updates().observe(action);
     switch (action) {
       case Action.PatchNode patch -> patch(patch);
       case Action.ConfirmGone _, Action.ConfirmPods _, Action.ConfirmNode _ -> {}

@@ -24,6 +24,12 @@ final class TestHosts {
   private final Map<String, String> reports = new HashMap<>();
   private final Set<String> repairable = new HashSet<>();
 
+  private final UpdatingHosts updates = new UpdatingHosts();
+
+  UpdatingHosts updates() {
+    return updates;
+  }
+
   /// Sets the agent's termination message.
   TestHosts report(String node, Inspection inspection, String text) {
     reports.put(node + inspection, text);
@@ -71,7 +77,10 @@ final class TestHosts {
           case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> "result=interrupt";
           case RECHECK -> "result=clean";
         };
-    String report = reports.getOrDefault(job.key().node() + job.key().inspection(), usual);
+    String report =
+        job.key().ref().name().equals(UpdatingHosts.PACKAGE)
+            ? updates.report(job.key())
+            : reports.getOrDefault(job.key().node() + job.key().inspection(), usual);
     boolean fails = report.startsWith("result=invalid");
     List<Attempt.Container> containers =
         List.of(

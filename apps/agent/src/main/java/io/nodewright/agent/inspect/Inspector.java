@@ -128,7 +128,8 @@ public record Inspector(
         found.add(
             ran.outcome() instanceof StepOutcome.Exited
                 ? InspectionReport.of(
-                    ran.succeeded() ? Result.CLEAN : Result.DRIFTED, ran.describe())
+                    ran.succeeded() ? Result.CLEAN : Result.DRIFTED,
+                    ran.succeeded() ? List.of() : ran.describe())
                 : InspectionReport.error(Inspection.RECHECK, ran.describe()));
       }
     }
@@ -145,7 +146,7 @@ public record Inspector(
               List.of(Result.CLEAN, Result.DRIFTED, Result.OUTDATED));
       String fallback = "step \"%s\" answered %s".formatted(step.path(), answer.result().word());
       found.add(
-          answer.details().isEmpty()
+          answer.details().isEmpty() && answer.result() != Result.CLEAN
               ? InspectionReport.of(answer.result(), List.of(fallback))
               : answer);
     }
@@ -159,7 +160,8 @@ public record Inspector(
             .flatMap(result -> found.stream().filter(each -> each.result() == result))
             .toList();
     return problems.isEmpty()
-        ? InspectionReport.of(Result.CLEAN, List.of())
+        ? InspectionReport.of(
+            Result.CLEAN, found.stream().flatMap(each -> each.details().stream()).toList())
         : new InspectionReport(
             problems.getFirst().result(),
             problems.stream().flatMap(each -> each.details().stream()).toList(),

@@ -6,6 +6,7 @@ import io.nodewright.agent.record.StepLog;
 import io.nodewright.masking.Fragments;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +24,13 @@ public final class AgentOutput implements OutputSink {
   private final OutputTail unmaskedStdout = new OutputTail();
   private final OutputTail errors = new OutputTail();
   private final OutputTail both = new OutputTail();
+  private final ReportedValues values = new ReportedValues(both);
 
   public AgentOutput(StepContext context, StepLog log) {
     this.context = context;
     this.log = log;
     Fragments secrets = SecretMask.secretsIn(context.ownEnvironment());
-    this.stdoutMask =
-        new SecretMask(secrets, (masked, count) -> forward(context.stdout(), masked, count));
+    this.stdoutMask = new SecretMask(secrets, this::forwardOutput);
     this.stderrMask = new SecretMask(secrets, this::forwardError);
   }
 
@@ -47,16 +48,22 @@ public final class AgentOutput implements OutputSink {
   /// Forwards the output that each [SecretMask] still buffers. Call once the child has exited.
   void finish() throws IOException {
     stdoutMask.finish();
+    values.finish();
     stderrMask.finish();
+  }
+
+  private void forwardOutput(byte[] masked, int count) throws IOException {
+    values.append(masked, count);
+    forward(context.stdout(), masked, count);
   }
 
   private void forwardError(byte[] masked, int count) throws IOException {
     errors.append(masked, count);
+    both.append(masked, count);
     forward(context.stderr(), masked, count);
   }
 
   private void forward(OutputStream stream, byte[] masked, int count) throws IOException {
-    both.append(masked, count);
     log.write(masked, count);
     stream.write(masked, 0, count);
     stream.flush();
@@ -69,9 +76,11 @@ public final class AgentOutput implements OutputSink {
     return lines.isEmpty() ? "" : lines.getLast();
   }
 
-  /// The last lines of both streams; empty if [#QUOTE] is `false`.
+  /// The last lines of both streams, unless [#QUOTE] is `false`. The reported values precede them.
   List<String> lastLines(Step step) {
-    return quotable(step) ? both.lines() : List.of();
+    List<String> lines = new ArrayList<>(values.lines());
+    lines.addAll(quotable(step) ? both.lines() : List.of());
+    return lines;
   }
 
   /// The last line of stderr, or else of stdout; empty if [#QUOTE] is `false`.

@@ -18,11 +18,15 @@ final class CopyCommand {
   private static final String REMOVE_EARLIER_COPY =
       "case ${SKYHOOK_DIR:?} in */inspections/?*/?*) rm -rf \"/root${SKYHOOK_DIR%/*}\" 2>/dev/null ;; esac; ";
 
+  /// The kubelet gives each mount's directory another name, and repairs reuse one copy without end.
+  private static final String REMOVE_EARLIER_METADATA =
+      "rm -rf \"/root${SKYHOOK_DIR:?}/node-metadata\" 2>/dev/null; ";
+
   private CopyCommand() {}
 
   /// The arguments of `/bin/sh`.
   static List<String> forStage(PackageSpec spec) {
-    return arguments(COPY, spec);
+    return arguments(spec.inspection().repairs() ? REMOVE_EARLIER_METADATA + COPY : COPY, spec);
   }
 
   static List<String> forInspection(PackageSpec spec) {

@@ -36,6 +36,9 @@ public final class JobLayout {
   /// Tells steps that their stage belongs to a rollback.
   static final String ROLLBACK = "NODEWRIGHT_ROLLBACK";
 
+  /// What the first node of the round has installed, in the package's own code.
+  static final String PIN = "NODEWRIGHT_PIN";
+
   /// The space-separated units that an interrupt skips if they do not exist.
   static final String OPTIONAL_UNITS = "NODEWRIGHT_OPTIONAL_UNITS";
 
@@ -47,7 +50,7 @@ public final class JobLayout {
 
   /// The variables that follow [#OPERATOR_VARIABLES] in the Jobs that need them.
   static final List<String> OPTIONAL_VARIABLES =
-      List.of(ALWAYS_RUN, ROLLBACK, OPTIONAL_UNITS, SECRET_ENV, CONFIG_MAP_ENV);
+      List.of(ALWAYS_RUN, ROLLBACK, PIN, OPTIONAL_UNITS, SECRET_ENV, CONFIG_MAP_ENV);
 
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 

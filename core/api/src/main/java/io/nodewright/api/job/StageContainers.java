@@ -176,6 +176,9 @@ final class StageContainers {
     if (stage.rollback()) {
       all.add(AgentVariables.variable(JobLayout.ROLLBACK, Keys.TRUE));
     }
+    if (!stage.pin().isEmpty()) {
+      all.add(AgentVariables.variable(JobLayout.PIN, stage.pin()));
+    }
     all.addAll(toMask);
     return all;
   }

@@ -6,6 +6,7 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.snapshot.JobRetry;
@@ -50,13 +51,15 @@ final class InspectionResults {
                 outcome,
                 RolloutAnnotation.time(result.path("since")),
                 RolloutAnnotation.time(result.path("at")),
-                result.path("message").stringValue("")));
+                result.path("message").stringValue(""),
+                result.has("updates")
+                    ? new UpdateReport(strings(result.path("updates")))
+                    : UpdateReport.NONE));
       }
     }
-    SortedMap<String, String> images = new TreeMap<>();
-    json.path("images")
-        .properties()
-        .forEach(each -> images.put(each.getKey(), each.getValue().stringValue("")));
+    SortedMap<String, String> pins = strings(json.path("pins"));
+    pins.replaceAll((_, pin) -> UpdateReport.isPin(pin) ? pin : UpdateReport.NOTHING);
+    SortedMap<String, String> images = strings(json.path("images"));
     images.values().removeIf(DIGEST.asMatchPredicate().negate());
     JsonNode repairs = json.path("repairs");
     return new PackageInspections(
@@ -69,7 +72,14 @@ final class InspectionResults {
             repairs.path("running").booleanValue(false),
             RolloutAnnotation.time(repairs.path("last")),
             RolloutAnnotation.time(repairs.path("round")),
-            repairs.path("verified").booleanValue(false)));
+            repairs.path("verified").booleanValue(false)),
+        pins);
+  }
+
+  private static SortedMap<String, String> strings(JsonNode json) {
+    SortedMap<String, String> all = new TreeMap<>();
+    json.properties().forEach(each -> all.put(each.getKey(), each.getValue().stringValue("")));
+    return all;
   }
 
   /// Earlier releases stored a node's lack of room as a package that cannot run there, with the
@@ -89,6 +99,7 @@ final class InspectionResults {
     stored
         .pulledImages()
         .forEach((image, digest) -> json.withObjectProperty("images").put(image, digest));
+    stored.pins().forEach((id, pin) -> json.withObjectProperty("pins").put(id, pin));
     if (stored.requested() != 0) {
       json.put("requested", stored.requested());
     }
@@ -111,6 +122,10 @@ final class InspectionResults {
         .put("result", result.outcome().word())
         .put("since", Times.text(result.since()))
         .put("at", Times.text(result.at()));
+    result
+        .updates()
+        .values()
+        .forEach((name, value) -> json.withObjectProperty("updates").put(name, value));
     if (!result.message().isEmpty()) {
       json.put("message", result.message());
     }

@@ -79,7 +79,8 @@ public final class NodeWrightViews {
         meta.getDeletionTimestamp() != null
             && NullDefaults.list(meta.getFinalizers()).contains("foregroundDeletion"),
         RollbackAnnotations.read(annotations),
-        Rollback.NONE);
+        Rollback.NONE,
+        Keys.TRUE.equals(NullDefaults.map(meta.getLabels()).get(Keys.REBOOT_REQUEST)));
   }
 
   private static io.nodewright.engine.snapshot.NodeWrightSpec read(

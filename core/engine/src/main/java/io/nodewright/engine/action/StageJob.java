@@ -25,6 +25,7 @@ import java.util.TreeSet;
 /// @param ignoreMarkers whether the agent must rerun steps that it has marked as done
 /// @param rollback whether the stage belongs to a rollback
 /// @param pulledImages the digest of each image that a preflight has pulled to the node
+/// @param pin passed as `NODEWRIGHT_PIN`, unless it is empty
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record StageJob(
@@ -40,7 +41,43 @@ public record StageJob(
     boolean heldConfig,
     boolean ignoreMarkers,
     boolean rollback,
-    SortedMap<String, String> pulledImages) {
+    SortedMap<String, String> pulledImages,
+    @RecordBuilder.Initializer("NO_PIN") String pin) {
+
+  /// The builder's default, for callers that predate pins.
+  public static final String NO_PIN = "";
+
+  /// A stage without a pin.
+  public StageJob(
+      JobKey key,
+      String nodeWrightUid,
+      long generation,
+      PackageSpec spec,
+      int nodeOrder,
+      Duration timeout,
+      int backoffLimit,
+      List<Toleration> additionalTolerations,
+      SortedSet<String> configKeys,
+      boolean heldConfig,
+      boolean ignoreMarkers,
+      boolean rollback,
+      SortedMap<String, String> pulledImages) {
+    this(
+        key,
+        nodeWrightUid,
+        generation,
+        spec,
+        nodeOrder,
+        timeout,
+        backoffLimit,
+        additionalTolerations,
+        configKeys,
+        heldConfig,
+        ignoreMarkers,
+        rollback,
+        pulledImages,
+        "");
+  }
 
   /// A stage with `heldConfig`, `ignoreMarkers` and `rollback` all false.
   public StageJob(

@@ -12,7 +12,19 @@ import java.time.temporal.ChronoUnit;
 /// @param since when the inspection first had this outcome, with no other in between
 /// @param message the cause, or the output of the steps
 public record InspectionResult(
-    String specHash, InspectionOutcome outcome, Instant since, Instant at, String message) {
+    String specHash,
+    InspectionOutcome outcome,
+    Instant since,
+    Instant at,
+    String message,
+    UpdateReport updates) {
+
+  /// A result of a package that reports no updates.
+  public InspectionResult(
+      String specHash, InspectionOutcome outcome, Instant since, Instant at, String message) {
+    this(specHash, outcome, since, at, message, UpdateReport.NONE);
+  }
+
   public static final InspectionResult NONE =
       new InspectionResult("", InspectionOutcome.NONE, Instant.EPOCH, Instant.EPOCH, "");
 
@@ -37,6 +49,10 @@ public record InspectionResult(
     Instant second = now.truncatedTo(ChronoUnit.SECONDS);
     Instant time = second.equals(at) ? second.plusSeconds(1) : second;
     return new InspectionResult(hash, found, found == outcome ? since : time, time, text);
+  }
+
+  public InspectionResult with(UpdateReport report) {
+    return new InspectionResult(specHash, outcome, since, at, message, report);
   }
 
   public boolean present() {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 ///   string if the container runtime reported none
 /// @param requested the number of a pending request from `kubectl nodewright verify`; 0 if none
 /// @param answered the number of the last request that a recheck has answered
+/// @param pins the [UpdateReport#pin] of the node's latest round of repairs, and of an unfinished
+///   rollout, by their IDs
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PackageInspections(
@@ -22,13 +24,29 @@ public record PackageInspections(
     SortedMap<String, String> pulledImages,
     long requested,
     long answered,
-    Repairs repairs) {
+    Repairs repairs,
+    @RecordBuilder.Initializer("NO_PINS") SortedMap<String, String> pins) {
+
+  /// The builder's default, for callers that predate pins.
+  public static final SortedMap<String, String> NO_PINS = ByName.empty();
+
+  /// The results of a package that has no pins.
+  public PackageInspections(
+      SortedMap<Inspection, InspectionResult> results,
+      SortedMap<String, String> pulledImages,
+      long requested,
+      long answered,
+      Repairs repairs) {
+    this(results, pulledImages, requested, answered, repairs, ByName.empty());
+  }
+
   public static final PackageInspections NONE =
       new PackageInspections(new TreeMap<>(), ByName.empty(), 0, 0, Repairs.NONE);
 
   public PackageInspections {
     results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
     pulledImages = ByName.copyOf(pulledImages);
+    pins = ByName.copyOf(pins);
   }
 
   /// The latest result, even if the package has been edited since.
@@ -95,7 +113,8 @@ public record PackageInspections(
         all.containsKey(Inspection.PREFLIGHT) ? pulledImages : ByName.empty(),
         requested,
         all.containsKey(Inspection.RECHECK) ? answered : 0,
-        repairs);
+        repairs,
+        pins);
   }
 
   public PackageInspectionsBuilder toBuilder() {

@@ -16,6 +16,7 @@ import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RejectedRequests;
+import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.IdleNodes;
 import io.nodewright.engine.internal.plan.NodePlans;
@@ -130,7 +131,13 @@ public final class Reconcile {
 
   private NodePlans planNodes(Batches batches, ConfigDelivery configDelivery) {
     SharedPlanState shared =
-        new SharedPlanState(configDelivery, orders, new AttemptGate(context), scope.repairRound());
+        new SharedPlanState(
+            configDelivery,
+            orders,
+            new AttemptGate(context),
+            scope.repairRound(),
+            new RoundPins(scope),
+            new TreeSet<>());
     NodePlans plans = planner.plan(batches, startLimit, shared, idle, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());

@@ -29,6 +29,7 @@ import java.util.SortedMap;
 ///   failed batches of each stopped compartment
 /// @param deletingDependents whether a foreground deletion is still removing the objects it owns
 /// @param rollback [Rollback#NONE], except in a view that [#inEffect] returned
+/// @param rebootRequest whether the label `reboot-request` is exactly `true`
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeWrightView(
@@ -48,7 +49,49 @@ public record NodeWrightView(
     SortedMap<String, Integer> stoppedCompartments,
     boolean deletingDependents,
     RevisionAnnotations annotations,
-    Rollback rollback) {
+    Rollback rollback,
+    boolean rebootRequest) {
+
+  /// A NodeWright that is no reboot request.
+  public NodeWrightView(
+      String name,
+      String uid,
+      String resourceVersion,
+      long generation,
+      Instant created,
+      boolean paused,
+      boolean disabled,
+      boolean deleting,
+      boolean finalizer,
+      String operatorVersion,
+      NodeWrightSpec spec,
+      List<String> specProblems,
+      PublishedStatus status,
+      SortedMap<String, Integer> stoppedCompartments,
+      boolean deletingDependents,
+      RevisionAnnotations annotations,
+      Rollback rollback) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        generation,
+        created,
+        paused,
+        disabled,
+        deleting,
+        finalizer,
+        operatorVersion,
+        spec,
+        specProblems,
+        status,
+        stoppedCompartments,
+        deletingDependents,
+        annotations,
+        rollback,
+        false);
+  }
+
   /// A NodeWright without annotations that concern its revisions.
   public NodeWrightView(
       String name,
@@ -127,6 +170,11 @@ public record NodeWrightView(
   /// The sort key for the order in which NodeWrights run.
   public Place place() {
     return new Place(spec.priority(), name);
+  }
+
+  /// Whether `other` has to wait for this NodeWright. A reboot request stands outside the order.
+  public boolean precedes(NodeWrightView other) {
+    return !rebootRequest && !other.rebootRequest && place().compareTo(other.place()) < 0;
   }
 
   /// Whether an annotation may declare a rollback.

@@ -441,6 +441,14 @@ public final class ClusterState {
     set(TrackedFlag.unreadable(name, nodeName), record instanceof NodeState.Unreadable, at);
     set(TrackedFlag.incomplete(name, nodeName), inScope && !complete(nodeWright, node), at);
     set(TrackedFlag.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
+    set(
+        TrackedFlag.onlyRepairs(name, nodeName),
+        DriftCheck.onlyRepairs(this, nodeWright, node),
+        at);
+    set(
+        TrackedFlag.awaitsUpdates(name, nodeName),
+        DriftCheck.awaitsUpdates(this, nodeWright, node),
+        at);
     SortedMap<PackageRef, PackageRecord> entries = entries(node, name);
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
       set(TrackedFlag.notDone(name, spec.name(), nodeName), !done(spec, entries), at);

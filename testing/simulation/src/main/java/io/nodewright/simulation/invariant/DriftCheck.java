@@ -13,8 +13,11 @@ import io.nodewright.simulation.node.InspectionPod;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Invariant `V-drift`: at the end of a run, the reported drift of each package with `recheck`
 /// matches its hosts, `onDrift: Repair` has undone every manual edit, and no `kubectl nodewright
@@ -97,12 +100,39 @@ public final class DriftCheck {
         : InspectionOutcome.CLEAN;
   }
 
-  /// Whether the node reports drift whose repair has yet to start. Later NodeWrights wait for it.
+  /// Whether the node reports drift whose repair has yet to start.
   static boolean awaitsRepair(NodeWrightView view, Node node) {
     return view.spec().packages().values().stream()
         .filter(spec -> spec.inspection().repairs() && !ClusterState.uninstallRequested(view, spec))
         .anyMatch(
             spec ->
                 ClusterState.rollout(node, view.name()).inspections().of(spec.ref()).repairable());
+  }
+
+  static boolean onlyRepairs(ClusterState state, NodeWrightView view, Node node) {
+    return doneExcept(state, view, node, each -> each.repairable() || each.repairs().running());
+  }
+
+  static boolean awaitsUpdates(ClusterState state, NodeWrightView view, Node node) {
+    return doneExcept(
+        state,
+        view,
+        node,
+        each -> each.repairable() && each.latest(Inspection.RECHECK).updates().present());
+  }
+
+  private static boolean doneExcept(
+      ClusterState state, NodeWrightView view, Node node, Predicate<PackageInspections> repair) {
+    List<PackageSpec> others = new ArrayList<>(view.spec().packages().values());
+    return others.removeIf(
+            spec ->
+                spec.inspection().repairs()
+                    && repair.test(
+                        ClusterState.rollout(node, view.name()).inspections().of(spec.ref())))
+        && others.stream()
+            .allMatch(
+                spec ->
+                    ClusterState.uninstallRequested(view, spec)
+                        || ClusterState.done(spec, state.entries(node, view.name())));
   }
 }

@@ -44,9 +44,9 @@ record InspectionReport(JobFacts job, String message) {
     return message.startsWith("result=" + result);
   }
 
-  /// Whether the report shows drift in a package with `onDrift: Repair`.
+  /// Whether the report shows drift, or a routine reboot, in a package with `onDrift: Repair`.
   boolean callsForRepair(ClusterState state) {
-    return says("drifted")
+    return (says("drifted") || message.contains("nodewright.reboot="))
         && Optional.ofNullable(state.nodeWrights().get(key().nodeWright()))
             .map(view -> view.spec().packages().get(key().ref().name()))
             .filter(spec -> spec.inspection().repairs())

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// Invariant `V-order`: a stage starts on a node only if every NodeWright ahead in priority order
 /// is complete there or disabled. A paused one always blocks. With `sequencing: all`, it must be
 /// complete on all its nodes. One that is being deleted never completes, so it blocks only the
-/// nodes where it has something to uninstall.
+/// nodes where it has something to uninstall. A repair blocks only its own node, and a routine one
+/// only once it has started.
 final class PriorityOrderInvariant implements Invariant {
 
   private final DeliveredConfigs delivered = new DeliveredConfigs();
@@ -147,6 +148,12 @@ final class PriorityOrderInvariant implements Invariant {
     boolean passes = passesBarriers(context, subject, node);
     return held(context, other, subject, node)
         .filter(name -> !passes || name.equals(node.getMetadata().getName()))
+        .filter(
+            name ->
+                !context.possible(
+                    name.equals(node.getMetadata().getName())
+                        ? TrackedFlag.awaitsUpdates(other.name(), name)
+                        : TrackedFlag.onlyRepairs(other.name(), name)))
         .filter(name -> context.knewLatest("Node", name));
   }
 

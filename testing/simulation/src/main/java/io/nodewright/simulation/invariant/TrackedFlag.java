@@ -26,6 +26,8 @@ record TrackedFlag(Type what, String nodeWright, String name, String node) {
     INCOMPLETE,
     /// The NodeWright selects the node, and later NodeWrights must wait for it there.
     HOLDS_BACK,
+    ONLY_REPAIRS,
+    AWAITS_UPDATES,
     /// The package is not done on the node.
     NOT_DONE,
     /// An unrelated Job has the name that one of the operator's Jobs needs.
@@ -66,6 +68,16 @@ record TrackedFlag(Type what, String nodeWright, String name, String node) {
 
   static TrackedFlag incomplete(String nodeWright, String node) {
     return new TrackedFlag(Type.INCOMPLETE, nodeWright, "", node);
+  }
+
+  /// The node has nothing left to run but repairs.
+  static TrackedFlag onlyRepairs(String nodeWright, String node) {
+    return new TrackedFlag(Type.ONLY_REPAIRS, nodeWright, "", node);
+  }
+
+  /// Those repairs are routine, and have not started.
+  static TrackedFlag awaitsUpdates(String nodeWright, String node) {
+    return new TrackedFlag(Type.AWAITS_UPDATES, nodeWright, "", node);
   }
 
   static TrackedFlag holdsBack(String nodeWright, String node) {

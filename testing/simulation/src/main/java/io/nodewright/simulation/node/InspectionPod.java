@@ -20,7 +20,10 @@ public record InspectionPod(Inspection kind, String nodeWright, PackageRef ref) 
   /// The `MODE` of a package whose `needs-interrupt` step also judges its uninstall.
   public static final String JUDGES_UNINSTALL = "judges-uninstall";
 
-  /// Whether the Pod belongs to such a package.
+  /// The `MODE` of a package that answers as `os-updates` does. A hand edit is a pending update.
+  public static final String REPORTS_UPDATES = "reports-updates";
+
+  /// Whether the Pod belongs to a package that judges its uninstall.
   static boolean judgesUninstall(Pod pod) {
     return pod.getSpec().getInitContainers().stream()
         .flatMap(container -> container.getEnv().stream())
@@ -56,6 +59,11 @@ public record InspectionPod(Inspection kind, String nodeWright, PackageRef ref) 
         agent.getEnv().stream().anyMatch(each -> each.getName().equals("NODEWRIGHT_UNINSTALL"))
             ? Host.InstalledFiles.NOTHING
             : new Host.InstalledFiles(ref.version(), config, ref.version());
+    if (!error
+        && kind != Inspection.PREFLIGHT
+        && agent.getEnv().stream().anyMatch(each -> REPORTS_UPDATES.equals(each.getValue()))) {
+      return updates(host.drifted(installation, wanted), !host.loaded(installation, wanted));
+    }
     String result =
         switch (kind) {
           case PREFLIGHT, NONE -> error ? "invalid" : "valid";
@@ -67,6 +75,19 @@ public record InspectionPod(Inspection kind, String nodeWright, PackageRef ref) 
                   : host.drifted(installation, wanted) ? "drifted\n  a file differs" : "clean";
         };
     return "result=" + result + (error ? " error=true\n  a step could not start" : "");
+  }
+
+  private String updates(boolean pending, boolean reboot) {
+    String result =
+        kind == Inspection.RECHECK
+            ? (pending || reboot ? "drifted" : "clean")
+                + "\n  nodewright.pending="
+                + (pending ? 1 : 0)
+            : (reboot && (!pending || kind == Inspection.STILL_NEEDS_INTERRUPT)
+                    ? "interrupt"
+                    : "live")
+                + "\n  nodewright.pin=files";
+    return "result=" + result + (reboot ? "\n  nodewright.reboot=1" : "");
   }
 
   private static String need(

@@ -1,6 +1,7 @@
 package io.nodewright.simulation.scenario;
 
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
@@ -106,10 +107,20 @@ final class InspectionGenerator {
     if (random.roll(2, "judges uninstall", nodeWright, name) == 0) {
       draft.env(InspectionPod.JUDGES_UNINSTALL);
     }
-    if (roll(3) == 0) {
+    InterruptDefinition own = from.interrupt();
+    boolean updates =
+        own != null
+            && "reboot".equals(own.type())
+            && random.roll(2, "updates", nodeWright, name) == 0;
+    if (updates) {
+      draft.optionalInterrupt().optionalConfigInterrupts().env(InspectionPod.REPORTS_UPDATES);
+    }
+    if (roll(3) == 0 || updates) {
       // Runs that wait hours for a window would spend most of their time on rechecks.
       boolean waits = base.maintenance().night() != MaintenanceCalendar.ORDINARY;
-      draft.recheck(waits ? "20m" : pick(List.of("1m", "3m")), roll(4) == 0 ? "Report" : "Repair");
+      draft.recheck(
+          waits ? "20m" : pick(List.of("1m", "3m")),
+          roll(4) == 0 && !updates ? "Report" : "Repair");
       for (int rounds = 1 + roll(3); rounds > 0; rounds--) {
         drift(nodeWright, name);
       }

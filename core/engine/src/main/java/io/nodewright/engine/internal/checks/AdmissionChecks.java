@@ -68,6 +68,9 @@ public final class AdmissionChecks {
     if (context.stopsOnFailure()) {
       all.add(new OnFailureCheck(scope, context.view().status().compartments()));
     }
+    if (context.packages().values().stream().anyMatch(spec -> spec.inspection().repairs())) {
+      all.add(new UpdateRoundCheck(scope));
+    }
     all.addAll(ApprovalCheck.of(scope, List.copyOf(all)));
     Optional.ofNullable(context.snapshot().refusals().get(RevisionView.refusalKey(context.name())))
         .ifPresent(refusal -> all.add(attemptCanBeStored(context, refusal)));

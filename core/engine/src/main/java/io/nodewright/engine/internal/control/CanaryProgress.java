@@ -5,6 +5,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RepairRound;
+import io.nodewright.engine.internal.facts.RoutineRepairs;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.revision.Approval;
 import io.nodewright.engine.revision.AttemptLog;
@@ -249,7 +250,7 @@ record CanaryProgress(
         || switch (attempt.state()) {
           case NOT_BEGUN -> false;
           case BEGUN -> !attempt.problem().isEmpty() && !NodeAttempts.run(node).running();
-          case PASSED -> node.stagesEnded();
+          case PASSED -> node.stagesEnded() || RoutineRepairs.onlyDue(node);
           case FAILED, LOST, REMOVED -> true;
         };
   }

@@ -47,10 +47,23 @@ public final class DrainReadiness {
   DrainReadiness(NodeContext node) {
     this.node = node;
     this.context = node.context();
-    this.waitingPackages =
+    List<PackageSpec> waiting =
         context.mayInterrupt() && !node.settled() && node.unreadable().isEmpty()
             ? node.packages().values().stream().filter(this::needsDrain).toList()
             : List.of();
+    this.waitingPackages = waiting.isEmpty() || yieldsToLiveWork(waiting) ? List.of() : waiting;
+  }
+
+  /// A routine reboot may wait weeks for its window, so the node's other packages go first.
+  private boolean yieldsToLiveWork(List<PackageSpec> waiting) {
+    return !node.record().cordons()
+        && waiting.stream().allMatch(spec -> RoutineRepairs.awaitsDrain(node, spec))
+        && node.packages().values().stream()
+            .filter(spec -> !waiting.contains(spec))
+            .anyMatch(
+                spec ->
+                    node.hasOpenJob(spec.ref())
+                        || nextRecord(spec).filter(next -> runnable(spec, next)).isPresent());
   }
 
   private DrainReadiness(NodeContext node, List<PackageSpec> waitingPackages) {

@@ -112,7 +112,8 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return OwedInterrupt.of(spec, record, node.changedKeys(spec));
   }
 
-  private Interrupt mandatory() {
+  /// The interrupt that no answer can waive.
+  public Interrupt mandatory() {
     return OwedInterrupt.of(spec.withoutOptionalInterrupts(), record, node.changedKeys(spec));
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// The installed and desired state of a NodeWright's packages on one node. The planning rules read
 /// this instead of the annotations, so they never see the records of superseded versions.
@@ -106,6 +107,13 @@ public record NodePackages(
             && (targets.delivered() == targets.wanted()
                 || PackageProgress.nodeComplete(
                     state, targets.wanted(), targets.deleting(), changedKeys)));
+  }
+
+  /// Whether each package is done, is uninstalled as requested, or passes the test.
+  boolean doneExcept(Predicate<PackageSpec> excused) {
+    SortedMap<String, PackageSpec> others = new TreeMap<>(specs);
+    return others.values().removeIf(excused)
+        && PackageProgress.nodeComplete(new NodeState.Known(entries), others, false, changedKeys);
   }
 
   /// Whether a package with uninstall enabled is on the host, in any version.

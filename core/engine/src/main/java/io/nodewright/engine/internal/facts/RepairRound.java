@@ -5,12 +5,13 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.Approval;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Groups repairs, so that `pauseAt` applies to them as it does to a rollout. A round begins when
 /// drift is found, and lasts until all drift found within one recheck interval has been repaired.
+/// Routine repairs follow [UpdateRounds].
 public final class RepairRound {
   private RepairRound() {}
 
@@ -19,24 +20,33 @@ public final class RepairRound {
     if (context.packages().values().stream().noneMatch(spec -> spec.inspection().repairs())) {
       return Instant.EPOCH;
     }
-    Instant latest =
-        nodes.stream()
-            .flatMap(RepairRound::joined)
-            .max(Comparator.naturalOrder())
-            .orElse(Instant.EPOCH);
-    // Skip nodes that cannot proceed, which would keep the round open forever.
+    UpdateRounds updates = new UpdateRounds(nodes);
+    Instant others = ofOtherDrift(context, nodes, updates.latest());
+    return others.equals(Instant.EPOCH) || updates.leading().live()
+        ? Collections.max(List.of(others, updates.round()))
+        : others;
+  }
+
+  /// A node that cannot proceed would keep the round open forever.
+  static boolean mayProceed(NodeContext node) {
+    return !node.settled()
+        && !node.ignored()
+        && node.untolerated().isEmpty()
+        && !FailedStages.anyFailed(node, node.entries());
+  }
+
+  private static Instant ofOtherDrift(
+      ReconcileContext context, Collection<NodeContext> nodes, Instant latest) {
     List<Instant> rounds =
         nodes.stream()
-            .filter(
-                node ->
-                    !node.settled()
-                        && !node.ignored()
-                        && node.untolerated().isEmpty()
-                        && !FailedStages.anyFailed(node, node.entries()))
+            .filter(RepairRound::mayProceed)
             .flatMap(
                 node ->
                     node.packages().values().stream()
-                        .filter(spec -> Rechecks.repairing(node, spec))
+                        .filter(
+                            spec ->
+                                Rechecks.repairing(node, spec)
+                                    && !RoutineRepairs.cause(node, spec).present())
                         .map(spec -> roundOf(node, spec, latest)))
             .sorted()
             .toList();

@@ -1,10 +1,15 @@
 package io.nodewright.engine.internal.index;
 
+import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The part of a node's stored state that planning depends on, shared by all nodes with equal
 /// state.
@@ -44,7 +49,29 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
   }
 
   private static boolean alike(NodeInspections one, NodeInspections other) {
-    return one.isEmpty() == other.isEmpty() && one.repairable().equals(other.repairable());
+    return one.isEmpty() == other.isEmpty()
+        && (one.isEmpty() || repairs(one).equals(repairs(other)));
+  }
+
+  private record Repair(PackageRef ref, boolean running, String specHash, boolean routine) {}
+
+  private static List<Repair> repairs(NodeInspections inspections) {
+    List<Repair> all = new ArrayList<>();
+    inspections
+        .packages()
+        .forEach(
+            (ref, each) -> {
+              InspectionResult found = each.latest(Inspection.RECHECK);
+              if (each.repairable() || each.repairs().running()) {
+                all.add(
+                    new Repair(
+                        ref,
+                        each.repairs().running(),
+                        found.specHash(),
+                        found.updates().present()));
+              }
+            });
+    return all;
   }
 
   /// Whether the state annotation is readable and no cordon, drain, reboot, inspection or

@@ -4,6 +4,7 @@ import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RoutineRepairs;
 import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -75,7 +76,7 @@ public final class OrderingDeadlockBreaker {
     ReconcileContext context = node.context();
     FleetSnapshot snapshot = context.snapshot();
     return snapshot.nodeWrights().values().stream()
-        .filter(other -> other.place().compareTo(context.view().place()) < 0)
+        .filter(other -> other.precedes(context.view()))
         .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
         .map(other -> new NodeContext(context.of(other), node.node()));
   }
@@ -83,6 +84,9 @@ public final class OrderingDeadlockBreaker {
   private static boolean finishedHere(NodeContext earlier) {
     NodeWrightView view = earlier.context().view();
     return !view.paused()
-        && (view.disabled() || earlier.settled() || RolloutNodes.releasedByDeletion(earlier));
+        && (view.disabled()
+            || earlier.settled()
+            || RoutineRepairs.onlyDue(earlier)
+            || RolloutNodes.releasedByDeletion(earlier));
   }
 }

@@ -12,6 +12,7 @@ import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.facts.RejectedRequests;
+import io.nodewright.engine.internal.facts.RoutineRepairs;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.CordonHandover;
 import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
@@ -25,6 +26,8 @@ import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionExpiry;
 import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
 import io.nodewright.engine.internal.plan.inspection.InterruptWaiver;
+import io.nodewright.engine.internal.plan.inspection.PinRecorder;
+import io.nodewright.engine.internal.plan.inspection.RebootDeferral;
 import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
@@ -94,8 +97,12 @@ public final class NodePlanner {
     release(progress.settled());
     setConditions(progress);
     HealthCheckPlanner.run(node, work);
-    HistoryUpdate.run(
-        node, work, open, progress.settled() && !HealthCheckPlanner.pending(node, work));
+    boolean ended =
+        progress.settled()
+            || (!open
+                && RoutineRepairs.onlyDue(node)
+                && node.rollout().history().last().startedStage());
+    HistoryUpdate.run(node, work, open, ended && !HealthCheckPlanner.pending(node, work));
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
     publishStatus(progress);
     reportWait(progress);
@@ -153,8 +160,10 @@ public final class NodePlanner {
     DrainPlanner.run(node, work, !open || InspectionExpiry.beforeCordon(node, work));
     List<StageJob> started =
         StageStarter.run(node, work, shared, hold().or(() -> BlockingJob.sidecarWait(node)));
-    new InspectionPlanner(node, work, admission, shared.configDelivery()).run();
+    new InspectionPlanner(node, work, admission, shared).run();
     InspectionExpiry.run(node, work, admission.turn(), shared.repairRound());
+    PinRecorder.run(node, work, shared.pins());
+    RebootDeferral.run(node, work, admission.holds());
     new JobBackOff(node, work).finish();
     RefusedStartPlanner.run(node, work);
     if (node.context().metadataStale(node.name())) {
@@ -182,11 +191,8 @@ public final class NodePlanner {
   }
 
   private Progress progress() {
-    // The records that a refused repair restores read as done, but the repair is due again.
     boolean settled =
-        recordsUnchanged()
-            ? node.settled()
-            : !RefusedStarts.recorded(node) && satisfies(node.packages());
+        recordsUnchanged() ? node.settled() : satisfies(node.packages()) && !repairBecomesDue();
     boolean delivered =
         recordsUnchanged()
             ? node.facts().packages().complete()
@@ -195,6 +201,14 @@ public final class NodePlanner {
         delivered && !HealthCheckPlanner.pending(node, work) && !node.taintPostponed();
     return new Progress(
         settled, delivered, complete, NodeStatuses.of(node, admission, work.entries(), complete));
+  }
+
+  /// The records that a refused repair restores read as done.
+  private boolean repairBecomesDue() {
+    return !node.context().view().deleting()
+        && node.packages().values().stream()
+            .anyMatch(
+                spec -> spec.inspection().repairs() && work.inspections(spec.ref()).repairable());
   }
 
   private boolean recordsUnchanged() {

@@ -53,6 +53,7 @@ final class ConditionReport {
 
   Conditions all(
       Status status,
+      String readyReason,
       ByName<Status> statuses,
       List<String> complete,
       Optional<String> applied,
@@ -65,7 +66,7 @@ final class ConditionReport {
         .ifPresentOrElse(
             wait ->
                 conditions.set("Ready", false, wait.reason().word(), wait.message() + ". " + ready),
-            () -> conditions.set("Ready", status == Status.COMPLETE, readyReason(status), ready));
+            () -> conditions.set("Ready", status == Status.COMPLETE, readyReason, ready));
     transition(conditions, status, ready);
     blocked(conditions);
     drainBlocked(conditions);
@@ -89,7 +90,7 @@ final class ConditionReport {
     return conditions;
   }
 
-  private static String readyReason(Status status) {
+  static String readyReason(Status status) {
     return switch (status) {
       case COMPLETE -> "NodesConverged";
       case IN_PROGRESS -> "Progressing";

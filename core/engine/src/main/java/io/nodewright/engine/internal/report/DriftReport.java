@@ -66,7 +66,7 @@ public final class DriftReport {
         && !(Rechecks.installed(node, spec) && (last.present() || spec.inspection().rechecks()))) {
       return;
     }
-    DriftFinding.State state = state(node, spec, last.outcome());
+    DriftFinding.State state = state(node, spec, last);
     String message =
         state == DriftFinding.State.UNKNOWN && last.outcome() != InspectionOutcome.UNKNOWN
             ? whyOverdue(node, spec)
@@ -78,7 +78,9 @@ public final class DriftReport {
             state,
             last.at(),
             message,
-            Remedies.ofDrift(state, context.name(), spec.name(), node.name())));
+            Remedies.ofDrift(state, context.name(), spec.name(), node.name()),
+            last.since(),
+            last.updates()));
   }
 
   private static String whyOverdue(NodeContext node, PackageSpec spec) {
@@ -87,7 +89,8 @@ public final class DriftReport {
         : "its check is overdue; the node's annotations have no room for the result";
   }
 
-  private DriftFinding.State state(NodeContext node, PackageSpec spec, InspectionOutcome outcome) {
+  private DriftFinding.State state(NodeContext node, PackageSpec spec, InspectionResult last) {
+    InspectionOutcome outcome = last.outcome();
     if (Rechecks.repairing(node, spec)) {
       return DriftFinding.State.REPAIRING;
     }
@@ -99,6 +102,9 @@ public final class DriftReport {
     if (outcome == InspectionOutcome.UNKNOWN
         || (spec.inspection().rechecks() && overdue(node, spec))) {
       return DriftFinding.State.UNKNOWN;
+    }
+    if (last.updates().incomplete()) {
+      return DriftFinding.State.NOT_FULLY_PATCHED;
     }
     return outcome == InspectionOutcome.CLEAN
         ? DriftFinding.State.CLEAN
@@ -140,7 +146,8 @@ public final class DriftReport {
               DriftFinding.CONDITION,
               reason,
               "Some nodes have not been checked since their last change.");
-      case UNKNOWN -> conditions.setUnknown(DriftFinding.CONDITION, reason, message(severity));
+      case NOT_FULLY_PATCHED, UNKNOWN ->
+          conditions.setUnknown(DriftFinding.CONDITION, reason, message(severity));
       case REPAIRING, DRIFTED, REPAIRS_EXHAUSTED ->
           conditions.set(DriftFinding.CONDITION, true, reason, message(severity));
     }
@@ -149,7 +156,7 @@ public final class DriftReport {
   private String message(Comparator<DriftFinding> severity) {
     List<DriftFinding> notable =
         findings.stream()
-            .filter(each -> each.state().drifted() || each.state() == DriftFinding.State.UNKNOWN)
+            .filter(each -> each.state().notable())
             .sorted(severity.reversed())
             .toList();
     String remedy = notable.getFirst().remedy();

@@ -1,10 +1,13 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.configgate.ConfigBounds;
+import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.PreflightChecks;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RoutineRepairs;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.UpdateRounds;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.names.ByName;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Decides whether tools that wait for a NodeWright, such as those built on the kstatus library,
 /// see it as done, in progress or stalled.
@@ -147,9 +151,28 @@ final class NodeWrightReadiness {
             .allMatch(node -> stuck.contains(node) || nodes.get(node) == Status.ERRORING);
   }
 
+  /// Whether all that is left is routine repairs, and they wait for a maintenance window.
+  boolean awaitsOnlyWindow(Status status, Batches batches) {
+    if (status != Status.WAITING
+        || scope.openRepairRound().isEmpty()
+        || !configDelivery.upToDate()
+        || scope.anyAwaitsTaint()) {
+      return false;
+    }
+    return scope.nodes().values().stream()
+            .allMatch(
+                node ->
+                    node.complete()
+                        || (RoutineRepairs.onlyDue(node)
+                            && !UpdateRounds.work(node).live()
+                            && !node.health().pending()))
+        && IntStream.range(0, scope.nodes().size())
+            .anyMatch(i -> batches.holds(i).has(Reason.MAINTENANCE_WINDOW));
+  }
+
   /// The value of `status.observedGeneration`: the last generation that completed, so that pending
-  /// work is not reported as done. If a newer generation has stalled, the value is 0 (omitted),
-  /// because kstatus ignores `Stalled` while the field is out of date.
+  /// work is not reported as done. If a newer generation has stalled or only awaits a window, the
+  /// value is 0 (omitted), because Flux reads no condition while the field is out of date.
   long observedGeneration(Status status, boolean stalled) {
     long current = context.view().generation();
     long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();

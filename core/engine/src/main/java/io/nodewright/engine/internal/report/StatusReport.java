@@ -109,15 +109,17 @@ public final class StatusReport {
     Membership membership = derived.membership();
     NodeWrightReadiness readiness = new NodeWrightReadiness(context, scope, configDelivery);
     Status status = readiness.status(derived.rollUp());
+    String stopped = threshold.isEmpty() ? derived.revision().stopped() : threshold;
+    boolean onlyWindow = stopped.isEmpty() && readiness.awaitsOnlyWindow(status, rollout);
     Conditions conditions =
         new ConditionReport(context, scope, planned.individual())
             .all(
                 status,
+                onlyWindow ? "AwaitingMaintenanceWindow" : ConditionReport.readyReason(status),
                 nodes.statuses(),
                 nodes.complete(),
                 applied,
                 new DeletionReadiness(scope).hold());
-    String stopped = threshold.isEmpty() ? derived.revision().stopped() : threshold;
     if (!stopped.isEmpty() && !context.view().deleting()) {
       conditions.set(
           RolloutStatus.STOPPED,
@@ -141,7 +143,7 @@ public final class StatusReport {
     return new PublishedStatus(
         status,
         true,
-        readiness.observedGeneration(status, stall.isPresent()),
+        readiness.observedGeneration(status, stall.isPresent() || onlyWindow),
         nodes.statuses(),
         nodes.states(),
         nodes.inProgress(),

@@ -59,6 +59,9 @@ public final class Remedies {
     String verify = "`%sverify %s --node %s`".formatted(PLUGIN, nodeWright, node);
     return switch (state) {
       case CLEAN, NOT_CHECKED, REPAIRING -> "";
+      case NOT_FULLY_PATCHED ->
+          "see `%snode updates %s`; allow what is held, reboot for what is not restarted, and repair or remove an unreadable source"
+              .formatted(PLUGIN, node);
       case UNKNOWN -> "fix the cause, then run " + verify;
       case DRIFTED -> "set recheck.onDrift to Repair, or correct the host and run " + verify;
       case REPAIRS_EXHAUSTED ->

@@ -65,7 +65,7 @@ public final class CordonHandover {
   private static Optional<NodeContext> next(NodeContext node) {
     ReconcileContext context = node.context();
     return context.snapshot().nodeWrights().values().stream()
-        .filter(other -> other.place().compareTo(context.view().place()) > 0 && !other.disabled())
+        .filter(other -> context.view().precedes(other) && !other.disabled())
         .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
         .sorted(Comparator.comparing(NodeWrightView::place))
         .map(other -> new NodeContext(context.of(other), node.node()))

@@ -114,7 +114,8 @@ public final class InspectionExpiry {
   /// the changes that the stage has made.
   private static boolean answerIsFinal(NodeContext node) {
     return node.packages().values().stream()
-        .filter(spec -> node.inspections(spec).interruptRequired())
+        .filter(
+            spec -> node.inspections(spec).interruptRequired() && !spec.inspection().repairDue())
         .anyMatch(
             spec ->
                 Optional.ofNullable(node.entries().get(spec.ref()))

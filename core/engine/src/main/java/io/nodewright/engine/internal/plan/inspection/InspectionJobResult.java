@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.plan.inspection;
 
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.KubeletRejection;
 import io.nodewright.engine.internal.facts.PendingInspection;
@@ -15,6 +16,7 @@ import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.names.ByName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +34,8 @@ record InspectionJobResult(
     InspectionOutcome outcome,
     String message,
     SortedMap<String, String> pulledImages,
-    boolean recurring) {
+    boolean recurring,
+    UpdateReport updates) {
   /// How long to wait for the status of a finished Job's pod, which comes from another watch.
   private static final Duration POD_STATUS_TIMEOUT = Duration.ofMinutes(2);
 
@@ -40,7 +43,7 @@ record InspectionJobResult(
   private static final Pattern IMAGE_ID = Pattern.compile("(.+)@(sha256:[0-9a-f]{64})");
 
   private InspectionJobResult(InspectionOutcome outcome, String message) {
-    this(outcome, message, ByName.empty(), false);
+    this(outcome, message, ByName.empty(), false, UpdateReport.NONE);
   }
 
   /// Reads the Job's result; empty while the Job may still produce one.
@@ -115,13 +118,11 @@ record InspectionJobResult(
     Matcher first = RESULT.matcher(agent.message().lines().findFirst().orElse(""));
     String word = first.matches() ? first.group(1) : "";
     InspectionOutcome outcome = InspectionOutcome.of(inspection.kind(), word);
+    List<String> lines = agent.message().lines().skip(1).map(String::strip).toList();
+    UpdateReport updates = UpdateReport.parse(lines);
     String details =
-        agent
-            .message()
-            .lines()
-            .skip(1)
-            .map(String::strip)
-            .filter(line -> !line.isEmpty())
+        lines.stream()
+            .filter(line -> !line.isEmpty() && !UpdateReport.isValue(line))
             .collect(Collectors.joining("; "));
     if (pod.phase() == Attempt.Phase.FAILED) {
       return failed(inspection, outcome == InspectionOutcome.INVALID ? details : cause);
@@ -130,14 +131,15 @@ record InspectionJobResult(
       // Accept any preflight pod that succeeded. An older agent validates nothing, but both images
       // have been pulled and have run.
       return new InspectionJobResult(
-          InspectionOutcome.VALID, "", digests(job.template(), pod), false);
+          InspectionOutcome.VALID, "", digests(job.template(), pod), false, UpdateReport.NONE);
     }
     if (inspection.kind() == Inspection.RECHECK && word.equals("outdated")) {
-      return new InspectionJobResult(InspectionOutcome.DRIFTED, details, ByName.empty(), true);
+      return new InspectionJobResult(
+          InspectionOutcome.DRIFTED, details, ByName.empty(), true, updates);
     }
     return outcome == InspectionOutcome.NONE
         ? failed(inspection, "the agent reported no result; it may be too old for inspections")
-        : new InspectionJobResult(outcome, details);
+        : new InspectionJobResult(outcome, details, ByName.empty(), false, updates);
   }
 
   /// The result if the inspection's pod cannot start. A stage's pod could not start either, so an

@@ -15,8 +15,10 @@ import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.facts.PendingInspections;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RetriedJob;
+import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.JobBackOff;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.internal.shared.Activity;
@@ -47,18 +49,17 @@ public final class InspectionPlanner {
   private final NodePlanBuilder work;
   private final NodeAdmission admission;
   private final ConfigDelivery configDelivery;
+  private final RoundPins pins;
   private final JobBackOff backOff;
   private final List<PendingInspection> started = new ArrayList<>();
 
   public InspectionPlanner(
-      NodeContext node,
-      NodePlanBuilder work,
-      NodeAdmission admission,
-      ConfigDelivery configDelivery) {
+      NodeContext node, NodePlanBuilder work, NodeAdmission admission, SharedPlanState shared) {
     this.node = node;
     this.work = work;
     this.admission = admission;
-    this.configDelivery = configDelivery;
+    this.configDelivery = shared.configDelivery();
+    this.pins = shared.pins();
     this.backOff = new JobBackOff(node, work);
   }
 
@@ -242,6 +243,10 @@ public final class InspectionPlanner {
             .additionalTolerations(context.view().spec().additionalTolerations())
             .configKeys(context.deliveredKeys(spec))
             .pulledImages(preflight ? ByName.empty() : node.inspections(spec).pulledImages())
+            .pin(
+                preflight || inspection.kind() == Inspection.RECHECK
+                    ? ""
+                    : pins.of(node, spec).orElse(""))
             .build();
     return new InspectionJob(pod, inspection.id(), inspection.stages());
   }

@@ -6,6 +6,7 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.PackageInspectionsBuilder;
 import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
@@ -34,14 +35,19 @@ final class InspectionRecorder {
     String message =
         Texts.abridged(evidence.message(), Math.min(MAX_MESSAGE, room / node.packages().size()));
     InspectionResult result =
-        inspection
-            .last()
-            .next(
-                InspectionResult.hash(inspection.kind(), spec),
-                evidence.outcome(),
-                message,
-                node.context().now());
+        result(
+            inspection,
+            evidence.outcome(),
+            message,
+            room < MAX_MESSAGES_PER_NODE ? evidence.updates().withoutNames() : evidence.updates());
     PackageInspections stored = work.inspections(spec.ref()).with(inspection.kind(), result);
+    if (inspection.kind() == Inspection.RECHECK
+        && (result.updates().has(UpdateReport.Kind.PENDING)
+            || result.outcome() == InspectionOutcome.CLEAN)) {
+      // New updates may not need the drain that a repair is waiting for, and a clean host needs
+      // none.
+      stored = stored.without(Inspection.NEEDS_INTERRUPT);
+    }
     PackageInspectionsBuilder next = stored.toBuilder();
     if (inspection.kind() == Inspection.PREFLIGHT) {
       next.pulledImages(evidence.pulledImages());
@@ -55,6 +61,35 @@ final class InspectionRecorder {
     if (result.outcome() != inspection.last().outcome()) {
       emit(inspection, result, work);
     }
+  }
+
+  private static InspectionResult result(
+      PendingInspection inspection,
+      InspectionOutcome outcome,
+      String message,
+      UpdateReport updates) {
+    InspectionResult last = inspection.last();
+    String hash = InspectionResult.hash(inspection.kind(), inspection.spec());
+    Instant now = inspection.node().context().now();
+    if (outcome == InspectionOutcome.UNKNOWN && last.updates().rebootSince().isPresent()) {
+      return last.next(
+              hash,
+              last.outcome(),
+              "a reboot is still due, but the last check failed: " + message,
+              now)
+          .with(last.updates().unreadable());
+    }
+    InspectionResult next = last.next(hash, outcome, message, now);
+    // Updates that appear while a reboot waits are new drift.
+    boolean fresh =
+        updates.has(UpdateReport.Kind.PENDING) && !last.updates().has(UpdateReport.Kind.PENDING);
+    return new InspectionResult(
+        hash,
+        outcome,
+        fresh ? next.at() : next.since(),
+        next.at(),
+        message,
+        updates.after(last.updates()));
   }
 
   /// The repair history after an inspection. The count is reset once the host has stayed free of

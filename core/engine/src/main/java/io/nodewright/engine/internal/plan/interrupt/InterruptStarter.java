@@ -100,13 +100,15 @@ public final class InterruptStarter {
     }
   }
 
-  /// A package with `when: Required` is ready only once its interrupt is known to be needed.
+  /// A package with `when: Required` is ready only once its interrupt is known to be needed. A
+  /// deferred reboot follows the stages of its repair.
   private Member withAnswers(Member member) {
     if (member.standing() == Member.Standing.BUSY) {
       return member;
     }
     InterruptNeed need = new InterruptNeed(node, specOf(member.ref()), recordOf(member.ref()));
-    return need.question().isEmpty()
+    return !need.spec().inspection().repairDue()
+            && need.question().isEmpty()
             && need.needsDrain()
             && need.owed() instanceof Interrupt.Of owed
         ? new Member(member.ref(), owed, member.standing())

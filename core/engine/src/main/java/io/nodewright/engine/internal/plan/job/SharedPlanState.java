@@ -1,9 +1,9 @@
 package io.nodewright.engine.internal.plan.job;
 
+import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import java.time.Instant;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /// The state that the plans of all nodes share during one reconcile.
 ///
@@ -14,13 +14,5 @@ public record SharedPlanState(
     NodeOrderAssigner orders,
     AttemptGate attempts,
     Instant repairRound,
-    SortedSet<String> rebootsStarting) {
-
-  public SharedPlanState(
-      ConfigDelivery configDelivery,
-      NodeOrderAssigner orders,
-      AttemptGate attempts,
-      Instant repairRound) {
-    this(configDelivery, orders, attempts, repairRound, new TreeSet<>());
-  }
-}
+    RoundPins pins,
+    SortedSet<String> rebootsStarting) {}

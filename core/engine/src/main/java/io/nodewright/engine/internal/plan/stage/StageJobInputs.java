@@ -4,6 +4,7 @@ import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.action.StageJobBuilder;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -13,7 +14,8 @@ import io.nodewright.engine.lifecycle.Stage;
 final class StageJobInputs {
   private StageJobInputs() {}
 
-  static StageJob of(NodeContext node, PackageSpec spec, PackageRecord record, int nodeOrder) {
+  static StageJob of(
+      NodeContext node, PackageSpec spec, PackageRecord record, int nodeOrder, RoundPins pins) {
     ReconcileContext context = node.context();
     PackageSpec wanted = context.packages().getOrDefault(spec.name(), spec);
     JobKey key = new JobKey(context.name(), spec.ref(), record.stage(), node.name());
@@ -32,6 +34,7 @@ final class StageJobInputs {
         .ignoreMarkers(ignoresMarkers(spec, record) || node.inspections(spec).drifted())
         .rollback(context.view().rollback().active() || spec.undo() != PackageSpec.Undo.NONE)
         .pulledImages(node.inspections(spec).pulledImages())
+        .pin(pins.of(node, spec).orElse(""))
         .build();
   }
 

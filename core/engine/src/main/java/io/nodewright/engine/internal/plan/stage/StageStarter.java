@@ -8,6 +8,7 @@ import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.AttemptGate;
 import io.nodewright.engine.internal.plan.job.JobBackOff;
@@ -42,6 +43,7 @@ public final class StageStarter {
   private final StageHolds holds;
   private final NodeOrderAssigner orders;
   private final AttemptGate attempts;
+  private final RoundPins pins;
   private final List<StageJob> started = new ArrayList<>();
 
   private StageStarter(
@@ -53,6 +55,7 @@ public final class StageStarter {
     this.holds = new StageHolds(node, work, shared.configDelivery(), hold, interrupts);
     this.orders = shared.orders();
     this.attempts = shared.attempts();
+    this.pins = shared.pins();
   }
 
   /// Plans the node's next interrupt and stages.
@@ -247,7 +250,7 @@ public final class StageStarter {
     if (new InterruptNeed(node, spec, record).needsDrain()) {
       work.disrupt();
     }
-    started.add(StageJobInputs.of(node, spec, record, nodeOrder));
+    started.add(StageJobInputs.of(node, spec, record, nodeOrder, pins));
     new JobBackOff(node, work).stageStarts(started.getLast().key());
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
   }

@@ -1,0 +1,65 @@
+package io.nodewright.engine.internal.checks;
+
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.Rechecks;
+import io.nodewright.engine.internal.facts.RoutineRepairs;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.UpdateRounds;
+import io.nodewright.engine.internal.facts.UpdateRounds.Work;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Optional;
+
+/// Holds a repair that does not belong to the current round of updates.
+final class UpdateRoundCheck implements AdmissionCheck {
+  private static final Held NEXT_ROUND =
+      queued("waiting for the next round of updates, once the other nodes have had this one", "");
+
+  private final UpdateRounds rounds;
+  private final boolean begun;
+
+  /// With `pauseAt`, other work must neither take a canary's place nor share its approval.
+  private final boolean exclusive;
+
+  UpdateRoundCheck(Scope scope) {
+    rounds = new UpdateRounds(scope.representatives().values());
+    begun = scope.repairRound().equals(rounds.latest());
+    exclusive = !scope.context().view().spec().rollout().pauseAt().isEmpty();
+  }
+
+  @Override
+  public Admission check(NodeContext node) {
+    if (node.settled() || node.inspections().isEmpty()) {
+      return Admission.OPEN;
+    }
+    Optional<String> other = RoutineRepairs.overtakenBy(node);
+    if (other.isPresent()) {
+      return queued(
+          "waiting until NodeWright %s has returned the node to service".formatted(other.get()),
+          "see NodeWright " + other.get());
+    }
+    boolean idle =
+        !node.record().cordons() && Rechecks.allInstalled(node) && !PolicyExemption.candidate(node);
+    return idle && rounds.leading() != Work.NONE && waits(node) ? NEXT_ROUND : Admission.OPEN;
+  }
+
+  private boolean waits(NodeContext node) {
+    Work work = UpdateRounds.work(node);
+    if (!RoutineRepairs.onlyDue(node)) {
+      return exclusive && !begun && rounds.leading().live() && work != rounds.leading();
+    }
+    boolean misfit = begun && rounds.roundOf(node).isAfter(rounds.latest());
+    return exclusive
+        ? misfit || work.compareTo(rounds.leading()) > 0
+        : misfit && work != Work.REBOOT;
+  }
+
+  private static Held queued(String cause, String remedy) {
+    return new Held(Effect.SKIP, Reason.WAITS_FOR_BATCH, cause, remedy)
+        .with(Admission.HoldOption.QUEUE);
+  }
+}

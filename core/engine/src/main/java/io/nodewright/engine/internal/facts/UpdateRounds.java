@@ -1,0 +1,138 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.inspection.UpdateReport;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Assigns routine repairs to rounds. A round either installs what its first node installed, or
+/// only reboots, and takes each node once. So no canary stands for a change that it has not had.
+public final class UpdateRounds {
+
+  /// What a node's repair does. The first kind that any node has decides the round.
+  public enum Work {
+    /// Updates for a node that fails its health checks. They may replace what the round installs.
+    CORRECTION,
+    LIVE_UPDATES,
+    DRAINED_UPDATES,
+    REBOOT,
+    NONE;
+
+    public boolean live() {
+      return this == CORRECTION || this == LIVE_UPDATES;
+    }
+  }
+
+  private final Instant latest;
+  private Instant lastActive;
+  private boolean latestInstalls;
+  private Work leading = Work.NONE;
+  private Instant round = Instant.EPOCH;
+
+  public UpdateRounds(Collection<NodeContext> nodes) {
+    latest =
+        nodes.stream()
+            .flatMap(RepairRound::joined)
+            .max(Comparator.naturalOrder())
+            .orElse(Instant.EPOCH);
+    lastActive = latest;
+    nodes.forEach(node -> node.packages().values().forEach(spec -> observe(node, spec)));
+    for (NodeContext node : nodes) {
+      Work work = work(node);
+      if (work != Work.NONE && work.compareTo(leading) <= 0 && mayProceed(node)) {
+        Instant own = roundOf(node);
+        round = work != leading || own.isBefore(round) ? own : round;
+        leading = work;
+      }
+    }
+  }
+
+  private void observe(NodeContext node, PackageSpec spec) {
+    PackageInspections stored = node.inspections(spec);
+    Repairs repairs = stored.repairs();
+    if (repairs.round().equals(latest) && latest.isAfter(Instant.EPOCH)) {
+      lastActive = repairs.last().isAfter(lastActive) ? repairs.last() : lastActive;
+      String pin = stored.pins().get(RoundPins.id(latest));
+      latestInstalls |=
+          pin == null
+              ? repairs.running() && installs(node, spec)
+              : !pin.equals(UpdateReport.NOTHING);
+    }
+  }
+
+  private static boolean mayProceed(NodeContext node) {
+    return RepairRound.mayProceed(node)
+        && node.order().isEmpty()
+        && RoutineRepairs.overtakenBy(node).isEmpty()
+        && PendingInspections.failures(node).isEmpty();
+  }
+
+  /// The last round that any repair, routine or not, has joined.
+  public Instant latest() {
+    return latest;
+  }
+
+  /// The round that routine repairs need now; [Instant#EPOCH] if none can proceed.
+  Instant round() {
+    return round;
+  }
+
+  public Work leading() {
+    return leading;
+  }
+
+  public static Work work(NodeContext node) {
+    return node.settled()
+        ? Work.NONE
+        : routine(node)
+            .map(spec -> work(node, spec))
+            .min(Comparator.naturalOrder())
+            .orElse(Work.NONE);
+  }
+
+  private static Work work(NodeContext node, PackageSpec spec) {
+    if (!installs(node, spec)) {
+      return Work.REBOOT;
+    }
+    if (RoutineRepairs.awaitsDrain(node, spec)) {
+      return Work.DRAINED_UPDATES;
+    }
+    return node.health().unhealthy() ? Work.CORRECTION : Work.LIVE_UPDATES;
+  }
+
+  /// The first round that the node's routine repairs can belong to.
+  public Instant roundOf(NodeContext node) {
+    return routine(node)
+        .map(spec -> roundOf(node, spec))
+        .max(Comparator.naturalOrder())
+        .orElse(latest);
+  }
+
+  private Instant roundOf(NodeContext node, PackageSpec spec) {
+    PackageInspections stored = node.inspections(spec);
+    Instant found = stored.latest(Inspection.RECHECK).since();
+    boolean fits =
+        !stored.repairs().round().equals(latest)
+            && installs(node, spec) == latestInstalls
+            && found.isBefore(lastActive.plus(spec.inspection().recheckEvery()));
+    return fits || stored.repairs().running()
+        ? latest
+        : Collections.max(List.of(found, latest.plusSeconds(1)));
+  }
+
+  private static Stream<PackageSpec> routine(NodeContext node) {
+    return node.packages().values().stream()
+        .filter(spec -> RoutineRepairs.cause(node, spec).present());
+  }
+
+  private static boolean installs(NodeContext node, PackageSpec spec) {
+    return RoutineRepairs.cause(node, spec).has(UpdateReport.Kind.PENDING);
+  }
+}

@@ -1,0 +1,224 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.status.Status;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Routine updates: what a round installs, and what a waiting reboot holds.
+class UpdateRoundsTest extends InspectionFixture {
+  private static final Duration INTERVAL = Duration.ofHours(2);
+  private static final Duration WAIT = Duration.ofHours(20);
+
+  private final UpdatingHosts hosts = fleet.hosts().updates();
+
+  private static Fixtures.NodeWrightBuilder updates() {
+    return spec(aPackage(UpdatingHosts.PACKAGE, "1.0.0")
+            .interrupt(Interrupt.Type.REBOOT)
+            .whenRequired()
+            .recheck(INTERVAL)
+            .repairing())
+        .onFailure(RolloutSettings.OnFailure.STOP);
+  }
+
+  private void installWithCanary() {
+    install(updates());
+    edit(updates().pauseAt("1"));
+  }
+
+  private void awaitWindow() {
+    closeWindowFor(WAIT);
+    hosts.publishKernel();
+    runFor(INTERVAL);
+  }
+
+  private void assertVersions(Integer... sorted) {
+    assertEquals(
+        List.of(sorted),
+        NODES.stream().map(hosts::version).sorted().toList(),
+        fleet.last().verdicts()::toString);
+  }
+
+  private void assertRebootedOnce() {
+    assertEquals(
+        NODES, hosts.reboots().stream().sorted().toList(), fleet.last().verdicts()::toString);
+    assertEquals(NODES, cordons().stream().sorted().toList());
+    assertComplete();
+  }
+
+  @Test
+  void anApprovalCoversOnlyWhatTheCanaryInstalled() {
+    installWithCanary();
+    hosts.publish();
+    runFor(INTERVAL);
+    hosts.publish();
+    runFor(INTERVAL.multipliedBy(2));
+    assertVersions(1, 1, 1, 2);
+
+    fleet.restartOperator().loseStatus("nw").settle();
+    approve().runToCompletion();
+    assertVersions(2, 2, 2, 3);
+    approve().runToCompletion();
+    assertVersions(3, 3, 3, 3);
+    assertComplete();
+  }
+
+  @Test
+  void soDoesThatOfTheFirstRollout() {
+    hosts.publish();
+    install(updates().pauseAt("1"));
+    hosts.publish();
+    approve().runToCompletion();
+
+    assertVersions(2, 2, 2, 2);
+  }
+
+  @Test
+  void aFirstRolloutThatHasLostItsCanaryInstallsNothing() {
+    hosts.publish();
+    install(updates().pauseAt("1"));
+    hosts.publish();
+    fleet.deleteNode("n1").settle();
+    approve().runToCompletion();
+
+    assertVersions(1, 1, 1, 2);
+  }
+
+  @Test
+  void aDeferredRebootIsStillOwedWithoutTheRecheck() {
+    install(updates());
+    awaitWindow();
+    edit(
+        spec(
+            aPackage(UpdatingHosts.PACKAGE, "1.0.0")
+                .interrupt(Interrupt.Type.REBOOT)
+                .whenRequired()));
+    runFor(WAIT);
+
+    assertRebootedOnce();
+  }
+
+  @Test
+  void anApprovalLapsesWithTheOnlyNodeThatHasThePin() {
+    installWithCanary();
+    hosts.publish();
+    runFor(INTERVAL);
+    hosts.publish();
+    fleet.deleteNode(reached().getFirst());
+    approve().runToCompletion();
+
+    assertVersions(1, 1, 2, 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void updatesContinueWhileTheRebootWaits(boolean installedBefore) {
+    fleet.nodeWright(updates());
+    if (installedBefore) {
+      fleet.runToCompletion();
+    }
+    awaitWindow();
+    for (int version = 3; version < 8; version++) {
+      hosts.publish();
+      runFor(INTERVAL);
+      assertVersions(version, version, version, version);
+      assertEquals(
+          "AwaitingMaintenanceWindow", fleet.condition("nw", "Ready").orElseThrow().reason());
+    }
+    fleet.allActions().clear();
+    runFor(INTERVAL);
+    assertEquals(List.of(), reached());
+
+    runFor(WAIT);
+    assertRebootedOnce();
+  }
+
+  @Test
+  void deferredRebootsHaveACanaryOfTheirOwn() {
+    installWithCanary();
+    awaitWindow();
+    approve().runToCompletion();
+    hosts.publish();
+    runFor(INTERVAL);
+    assertVersions(2, 2, 2, 3);
+    approve().runToCompletion().withoutMaintenance("p").runToCompletion();
+    assertEquals(1, hosts.reboots().size());
+
+    approve().runToCompletion();
+    assertRebootedOnce();
+  }
+
+  @Test
+  void aLaterNodeWrightPassesTheWaitingReboot() {
+    install(updates().priority(1).sequencing(Sequencing.ALL));
+    awaitWindow();
+    fleet.nodeWright(aNodeWright("zz").with(aPackage("late", "1.0.0"))).runToCompletion();
+
+    assertEquals(Status.COMPLETE, fleet.published("zz").status());
+  }
+
+  @Test
+  void otherDriftHoldsLaterNodeWrightsOnlyOnItsOwnNode() {
+    install(
+        spec(app("1.0.0").recheck(INTERVAL).repairing()).priority(1).sequencing(Sequencing.ALL));
+    fleet.hosts().report("n1", Inspection.RECHECK, "result=drifted");
+    awaitWindow();
+    fleet.nodeWright(aNodeWright("zz").with(aPackage("late", "1.0.0"))).runToCompletion();
+
+    assertEquals("3/4", fleet.published("zz").completeNodes());
+    assertEquals("Waiting", fleet.condition("nw", "Ready").orElseThrow().reason());
+  }
+
+  @Test
+  void anotherPackageIsRepairedWhileTheRebootWaits() {
+    install(updates().with(aPackage("app", "1.0.0").recheck(INTERVAL).repairing()));
+    awaitWindow();
+    fleet.allActions().clear();
+    fleet.hosts().report("n2", Inspection.RECHECK, "result=drifted").repairable("n2");
+    runFor(INTERVAL.multipliedBy(2));
+
+    assertEquals(List.of("apply app:1.0.0", "config app:1.0.0"), ran("n2"));
+  }
+
+  @Test
+  void anotherNodeWrightsRebootServesBoth() {
+    install(updates());
+    awaitWindow();
+    edit(updates().budget(new Budget.Count(0)));
+    fleet
+        .withoutMaintenance("p")
+        .nodeWright(aNodeWright("zz").with(app("1.0.0")))
+        .runToCompletion();
+    edit(updates()).runToCompletion();
+
+    assertRebootedOnce();
+  }
+
+  @Test
+  void aHeldFixIsNotClean() {
+    install(spec(app("1.0.0").recheck(INTERVAL).repairing()));
+    fleet
+        .hosts()
+        .report(
+            "n1",
+            Inspection.RECHECK,
+            "result=clean\n  nodewright.pending=0\n  nodewright.held=1 runc\n  held back: runc");
+    runFor(INTERVAL);
+
+    assertContains(
+        fleet.condition("nw", "Drifted").orElseThrow().message(),
+        "NotFullyPatched on n1 (package app): held back: runc\n");
+    assertComplete();
+  }
+}
