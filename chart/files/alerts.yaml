@@ -80,13 +80,25 @@ groups:
           summary: 'NodeWright {{ $labels.nodewright_name }}: package {{ $labels.package_name }} has drifted on {{ $value }} nodes.'
           runbook: docs/operations/alerts.md#nodewrightdrifted
       - alert: NodeWrightRecheckFailed
-        expr: sum by (nodewright_name, package_name) (max by (nodewright_name, package_name, reason) (nodewright_drift_nodes{reason="CheckFailed"})) > 0
+        expr: sum by (nodewright_name, package_name) (max by (nodewright_name, package_name, reason) (nodewright_drift_nodes{reason="CheckFailed"} or nodewright_update_nodes{state="unreadable"})) > 0
         for: 1h
         labels:
           severity: warning
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: package {{ $labels.package_name }} cannot be checked for drift on {{ $value }} nodes.'
           runbook: docs/operations/alerts.md#nodewrightrecheckfailed
+      - alert: NodeWrightUpdatesOverdue
+        expr: |
+          max by (nodewright_name, package_name, state) (
+            time() - nodewright_update_oldest_timestamp_seconds{state="pending"} > 7 * 86400
+            or time() - nodewright_update_oldest_timestamp_seconds{state="reboot"} > 36 * 86400
+          )
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'NodeWright {{ $labels.nodewright_name }}: a node has waited {{ $value | humanizeDuration }} for its {{ if eq $labels.state "reboot" }}reboot{{ else }}updates{{ end }}.'
+          runbook: docs/operations/alerts.md#nodewrightupdatesoverdue
       - alert: NodeWrightOperatorDown
         expr: absent(leader_election_master_status{name="3c22c1ae.nvidia.com"} == 1)
         for: 5m

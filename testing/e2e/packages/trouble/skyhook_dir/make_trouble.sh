@@ -5,7 +5,7 @@ set -euo pipefail
 case "$(cat -- "${SKYHOOK_DIR:?}/configmaps/kind")" in
   fails) echo "trouble: as asked" >&2; exit 1 ;;
   hangs) exec sleep 600 ;;
-  drifts) [[ $SKYHOOK_DIR != */inspections/* ]] ;;
+  drifts) echo nodewright.reboot=1 && [[ $SKYHOOK_DIR != */inspections/* ]] ;;
   dies) [[ $SKYHOOK_DIR != */inspections/* ]] || kill -KILL $$ ;;
   *) exit 0 ;;
 esac

@@ -233,6 +233,16 @@ public final class ApiClient implements Lister, AutoCloseable {
             "PATCH " + path));
   }
 
+  /// Sends a POST or a DELETE.
+  void write(String method, String path, JsonNode body) {
+    detail.accept(method + " " + path);
+    HttpRequest.Builder request = request(path + "?fieldManager=" + FIELD_MANAGER);
+    awaitBody(
+        send(
+            request.method(method, "application/json", body.toString()).build(),
+            method + " " + path));
+  }
+
   /// The result of a dry run.
   ///
   /// @param object as it would be stored, after admission

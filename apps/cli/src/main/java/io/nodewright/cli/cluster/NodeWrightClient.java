@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Reads and patches NodeWrights.
+/// Reads and writes NodeWrights.
 public final class NodeWrightClient {
 
   private static final String PATH = "/apis/" + Keys.GROUP_VERSION + "/nodewrights";
@@ -166,6 +166,23 @@ public final class NodeWrightClient {
           all.put(view.name(), view);
         });
     return all;
+  }
+
+  /// Creates the NodeWright, and returns its name.
+  public String create(ObjectNode manifest) {
+    api.write("POST", PATH, manifest);
+    return manifest.at("/metadata/name").stringValue();
+  }
+
+  /// Deletes the NodeWright, if it still exists.
+  public void delete(String name) {
+    try {
+      api.write("DELETE", PATH + "/" + ApiClient.encoded(name), JsonYamlPrinter.object());
+    } catch (ApiFailure e) {
+      if (!e.notFound()) {
+        throw e;
+      }
+    }
   }
 
   /// Sets an annotation. The patch changes a single key, so it needs no resourceVersion.

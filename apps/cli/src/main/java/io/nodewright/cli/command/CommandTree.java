@@ -91,6 +91,8 @@ public final class CommandTree {
     return new CommandLine(new CommandGroups.NodeCommands(session))
         .addSubcommand(new NodeListCommand(session))
         .addSubcommand(new NodeStatusCommand(session))
+        .addSubcommand(new NodeUpdatesCommand(session))
+        .addSubcommand(new NodeRebootCommand(session))
         .addSubcommand(new NodeResetCommand(session))
         .addSubcommand(new IgnoreCommand.Ignore(session))
         .addSubcommand(new IgnoreCommand.Unignore(session));

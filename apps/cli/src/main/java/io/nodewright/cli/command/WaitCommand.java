@@ -68,6 +68,12 @@ final class WaitCommand implements Callable<Integer> {
     this.session = session;
   }
 
+  /// For another command that waits.
+  WaitCommand(Session session, TimeoutFlag timeout) {
+    this(session);
+    this.timeout = timeout;
+  }
+
   @Override
   public Integer call() {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
@@ -77,6 +83,12 @@ final class WaitCommand implements Callable<Integer> {
                 () -> new UsageFailure("invalid --for \"" + wanted + "\": no such status"));
     Duration limit = timeout.value();
     nodes.replaceAll(ResourceKind.NODE::strip);
+    await(name, status, limit);
+    session.console().result("NodeWright \"%s\": %s".formatted(name, status.word()));
+    return 0;
+  }
+
+  void await(String name, Status status, Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
     String lastProgress = "";
     TimeLeftPrinter timeLeft = new TimeLeftPrinter(session, name);
@@ -86,8 +98,7 @@ final class WaitCommand implements Callable<Integer> {
         failIfRolledBack(now);
       }
       if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
-        session.console().result("NodeWright \"%s\": %s".formatted(name, status.word()));
-        return 0;
+        return;
       }
       if (lastProgress.isEmpty()) {
         requireNodes(now);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// The results of rechecks: a summary of each package, and the nodes that are not clean.
-record DriftTable(List<Summary> packages, Paged<Row> rows) {
+record DriftTable(List<Summary> packages, Paged<Row> rows, UpdateTable updates) {
 
   /// @param unchecked nodes without a result, including those that lack the package
   record Summary(
@@ -57,7 +57,8 @@ record DriftTable(List<Summary> packages, Paged<Row> rows) {
                     new Row(
                         query.nodeLink(each.finding().node()),
                         each.rollout().name(),
-                        WaitReasonDisplay.of(each.rollout(), each.finding(), now))));
+                        WaitReasonDisplay.of(each.rollout(), each.finding(), now))),
+        UpdateTable.of(rollouts, query, now));
   }
 
   boolean checked() {
@@ -71,7 +72,9 @@ record DriftTable(List<Summary> packages, Paged<Row> rows) {
             .map(DriftFinding::state)
             .toList();
     int drifted = (int) states.stream().filter(DriftFinding.State::drifted).count();
-    int failed = Collections.frequency(states, DriftFinding.State.UNKNOWN);
+    int failed =
+        Collections.frequency(states, DriftFinding.State.UNKNOWN)
+            + Collections.frequency(states, DriftFinding.State.NOT_FULLY_PATCHED);
     int clean = Collections.frequency(states, DriftFinding.State.CLEAN);
     InspectionSettings settings = spec.inspection();
     return new Summary(

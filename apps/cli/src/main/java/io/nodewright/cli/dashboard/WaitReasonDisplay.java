@@ -59,7 +59,7 @@ record WaitReasonDisplay(
   static Verdict.Severity rank(DriftFinding.State state) {
     return switch (state) {
       case CLEAN, NOT_CHECKED -> Verdict.Severity.NONE;
-      case UNKNOWN, REPAIRING -> Verdict.Severity.HELD;
+      case NOT_FULLY_PATCHED, UNKNOWN, REPAIRING -> Verdict.Severity.HELD;
       case DRIFTED -> Verdict.Severity.BLOCKED;
       case REPAIRS_EXHAUSTED -> Verdict.Severity.FAILED;
     };

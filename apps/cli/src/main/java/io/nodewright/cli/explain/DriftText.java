@@ -21,7 +21,7 @@ public final class DriftText {
   /// The findings that need attention, most severe first.
   public static List<DriftFinding> notable(List<DriftFinding> all) {
     return all.stream()
-        .filter(each -> each.state().drifted() || each.state() == DriftFinding.State.UNKNOWN)
+        .filter(each -> each.state().notable())
         .sorted(Comparator.comparing(DriftFinding::state).reversed())
         .toList();
   }
@@ -109,6 +109,7 @@ public final class DriftText {
         switch (finding.state()) {
           case CLEAN -> "clean";
           case NOT_CHECKED -> "not checked yet";
+          case NOT_FULLY_PATCHED -> "not fully patched";
           case UNKNOWN -> "could not be checked";
           case REPAIRING -> "drifted, and its repair is due or running";
           case DRIFTED -> "drifted";

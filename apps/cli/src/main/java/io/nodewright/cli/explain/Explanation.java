@@ -101,7 +101,9 @@ public final class Explanation {
                           each.state(),
                           each.checked(),
                           masker.mask(each.message()),
-                          each.remedy()))
+                          each.remedy(),
+                          each.since(),
+                          each.updates()))
               .toList());
     }
 

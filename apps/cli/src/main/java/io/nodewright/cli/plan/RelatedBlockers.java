@@ -79,8 +79,7 @@ final class RelatedBlockers {
 
   /// Whether `earlier` has work that must finish before `later` can run on the waiting nodes.
   private boolean precedes(NodeWrightView earlier, NodeWrightView later, Plan.WaitCause wait) {
-    if (earlier.place().compareTo(later.place()) >= 0
-        || (earlier.disabled() && !earlier.paused())) {
+    if (!earlier.precedes(later) || (earlier.disabled() && !earlier.paused())) {
       return false;
     }
     Set<String> worked = forecast.rollouts().get(all.indexOf(earlier)).nodes();

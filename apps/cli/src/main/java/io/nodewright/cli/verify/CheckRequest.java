@@ -36,7 +36,10 @@ record CheckRequest(String node, PackageRef ref, long number, Repairs repairs) {
       return result(stored.requested() >= number ? Outcome.PENDING : Outcome.DECLINED, "");
     }
     return switch (last.outcome()) {
-      case CLEAN -> result(Outcome.CLEAN, "");
+      case CLEAN ->
+          last.updates().incomplete()
+              ? result(Outcome.UNKNOWN, "not fully patched: " + last.message())
+              : result(Outcome.CLEAN, "");
       case DRIFTED -> result(Outcome.DRIFTED, last.message());
       case UNKNOWN, NONE, VALID, INVALID, LIVE, DRAIN, INTERRUPT ->
           result(Outcome.UNKNOWN, last.message());

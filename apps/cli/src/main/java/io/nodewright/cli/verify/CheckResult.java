@@ -11,7 +11,7 @@ public record CheckResult(String node, PackageRef ref, Outcome outcome, String m
   public enum Outcome {
     CLEAN,
     DRIFTED,
-    /// The check failed to run, or its request could not be stored.
+    /// The check failed to run, its request could not be stored, or the host is not fully patched.
     UNKNOWN,
     /// The node cannot be checked in its present state.
     DECLINED,

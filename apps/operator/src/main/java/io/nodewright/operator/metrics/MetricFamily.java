@@ -1,5 +1,6 @@
 package io.nodewright.operator.metrics;
 
+import java.util.EnumSet;
 import java.util.List;
 
 /// The per-NodeWright gauges. Most also have a deprecated `skyhook_` alias.
@@ -9,6 +10,14 @@ enum MetricFamily {
   NODE_TARGET("node_target_count", "Nodes that the NodeWright selects.", LabelNames.NODEWRIGHT),
   WAITING("waiting_nodes", "Nodes by their most severe wait reason.", "reason severity"),
   DRIFT("drift_nodes", "Nodes by the drift state of the package.", "package_name reason"),
+  UPDATES(
+      "update_nodes",
+      "Nodes that have updates in this state, or need a reboot.",
+      "package_name state"),
+  UPDATES_SINCE(
+      "update_oldest_timestamp_seconds",
+      "Since when a node has had pending updates, or has needed a reboot.",
+      "package_name state"),
   REVISION("revision", "Number of the revision in effect.", LabelNames.NODEWRIGHT),
 
   CONDITION(
@@ -87,7 +96,7 @@ enum MetricFamily {
   /// Whether the gauge is also exported under a deprecated `skyhook_` name. Only gauges that
   /// predate the rename from Skyhook are.
   boolean hasLegacyAlias() {
-    return this != WAITING && this != REVISION && this != CONDITION && this != DRIFT;
+    return !EnumSet.of(WAITING, REVISION, CONDITION, DRIFT, UPDATES, UPDATES_SINCE).contains(this);
   }
 
   String help() {

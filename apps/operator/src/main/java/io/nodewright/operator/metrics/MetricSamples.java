@@ -22,7 +22,6 @@ import io.nodewright.engine.status.Verdicts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -112,19 +111,12 @@ final class MetricSamples {
     }
     packages().forEach((ref, package_) -> samples.addAll(package_.samples(ref)));
     status.compartments().forEach((name, each) -> samples.addAll(compartment(name, each)));
-    samples.addAll(driftSamples());
+    DriftSeries.of(drift)
+        .forEach(
+            (key, value) ->
+                samples.add(
+                    sample(key.family(), value.doubleValue(), key.packageName(), key.state())));
     return List.copyOf(samples);
-  }
-
-  private List<Sample> driftSamples() {
-    Map<List<String>, Integer> counts = new LinkedHashMap<>();
-    drift.forEach(
-        each -> counts.merge(List.of(each.packageName(), each.state().word()), 1, Integer::sum));
-    return counts.entrySet().stream()
-        .map(
-            each ->
-                sample(MetricFamily.DRIFT, each.getValue(), each.getKey().toArray(String[]::new)))
-        .toList();
   }
 
   /// Packages that have state on some node, plus those that the spec installs. An uninstalled

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.inspection.DriftFinding;
+import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
@@ -51,6 +52,23 @@ class SeriesLifecycleTest {
     }
     metrics.decided(fleet, idle);
     assertEquals(Set.of(), scrape().metrics("nodewright_drift_nodes"));
+  }
+
+  @Test
+  void updateSeriesShowWhatThePackageReports() {
+    UpdateReport report =
+        UpdateReport.parse(
+            List.of("nodewright.pending=0", "nodewright.held=1 runc", "nodewright.reboot=7"));
+    DriftFinding finding =
+        new DriftFinding(
+            "n1", "os", DriftFinding.State.REPAIRING, Instant.EPOCH, "", "", Instant.EPOCH, report);
+    metrics.decided(
+        aNodeWright().fleet(),
+        aNodeWright().decision().toBuilder().drift(List.of(finding)).build());
+
+    assertEquals(Set.of("held", "reboot"), scrape().values("nodewright_update_nodes", "state"));
+    assertEquals(
+        Set.of("reboot"), scrape().values("nodewright_update_oldest_timestamp_seconds", "state"));
   }
 
   @Test

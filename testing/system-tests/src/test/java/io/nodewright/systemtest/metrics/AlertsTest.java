@@ -48,6 +48,8 @@ class AlertsTest {
     String lead = "leader_election_master_status{name=\"%s\",pod=\"%s\"}";
     String held = "nodewright_waiting_nodes{nodewright_name=\"tuning\",reason=\"%s\"}";
     String condition = "nodewright_rollout_condition{nodewright_name=\"tuning\",condition=\"%s\"}";
+    String since =
+        "nodewright_update_oldest_timestamp_seconds{nodewright_name=\"tuning\",package_name=\"base\",state=\"%s\"}";
     String drift =
         "nodewright_drift_nodes{nodewright_name=\"tuning\",package_name=\"base\",reason=\"%s\"}";
     String ours = "3c22c1ae.nvidia.com";
@@ -77,6 +79,15 @@ class AlertsTest {
         row("NodeWrightRecheckFailed", drift.formatted("CheckFailed"), "1x600", "59m", false),
         row("NodeWrightRecheckFailed", drift.formatted("NotChecked"), "1x600", "61m", false),
         row("NodeWrightRolloutStopped", stop, "1x600", "2m", true),
+        row("NodeWrightUpdatesOverdue", since.formatted("pending"), "-700000x600", "61m", true),
+        row("NodeWrightUpdatesOverdue", since.formatted("reboot"), "-700000x600", "61m", false),
+        row("NodeWrightUpdatesOverdue", since.formatted("reboot"), "-3200000x600", "61m", true),
+        row(
+            "NodeWrightRecheckFailed",
+            "nodewright_update_nodes{nodewright_name=\"tuning\",state=\"unreadable\"}",
+            "1x600",
+            "61m",
+            true),
         row("NodeWrightRolloutStopped", stop, "0x600", "30m", false),
         row("NodeWrightRolloutStopped", condition.formatted("RolloutStopped"), "1x600", "2m", true),
         row("NodeWrightRolledBack", condition.formatted("RolledBack"), "1x600", "2m", true),

@@ -1,0 +1,142 @@
+package io.nodewright.cli.command;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.internal.edit.NodeSummary;
+import io.nodewright.api.node.NodeViews;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
+import io.nodewright.cli.console.OutputFormat;
+import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.nodes.RebootRequest;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
+
+@Command(
+    name = "reboot",
+    description = {
+      "Drain and reboot nodes once, under their MaintenancePolicies.",
+      "This creates a NodeWright, waits for it, and deletes it. If you stop waiting, it continues.",
+      "Run the same command to wait again, or delete that NodeWright to cancel."
+    },
+    customSynopsis = "${ROOT-COMMAND-NAME} node reboot <node…> [flags]",
+    footer = {
+      "",
+      "Examples:",
+      "  kubectl nodewright node reboot gpu2",
+      "  kubectl nodewright node reboot -l pool=gpu --max-unavailable 2 --timeout 0"
+    })
+final class NodeRebootCommand implements Callable<Integer> {
+  private final Session session;
+
+  @Option(
+      names = "--max-unavailable",
+      paramLabel = "<count>",
+      description = "How many nodes to reboot at a time (default: 1).")
+  private int maxUnavailable = 1;
+
+  @Mixin private SelectorFlag selector = new SelectorFlag();
+  @Mixin private TimeoutFlag timeout = new TimeoutFlag();
+  @Mixin private ConfirmFlag confirm = new ConfirmFlag();
+
+  @Parameters(arity = "0..*", hidden = true)
+  private List<String> patterns = new ArrayList<>();
+
+  NodeRebootCommand(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public Integer call() {
+    Duration limit = timeout.value();
+    if (maxUnavailable < 1) {
+      throw new UsageFailure(
+          "invalid --max-unavailable " + maxUnavailable + ": expected 1 or more");
+    }
+    List<String> names =
+        selector.targets(session, selector.patterns(patterns)).stream()
+            .map(NodeSummary::name)
+            .toList();
+    List<NodeView> nodes = names.stream().map(this::read).toList();
+    ObjectNode request = RebootRequest.of(nodes, maxUnavailable);
+    if (session.dryRun()) {
+      session
+          .console()
+          .text(
+              session.format() == OutputFormat.JSON
+                  ? JsonYamlPrinter.json(request)
+                  : JsonYamlPrinter.manifest(request));
+      return 0;
+    }
+    List<NodeWrightView> earlier =
+        session.nodeWrights().list().values().stream()
+            .filter(each -> each.rebootRequest() && !each.deleting())
+            .toList();
+    String name = unfinished(earlier, nodes).orElseGet(() -> create(request, names));
+    earlier.stream()
+        .filter(NodeRebootCommand::finished)
+        .forEach(each -> session.nodeWrights().delete(each.name()));
+    session.console().info("To cancel, run kubectl delete nodewright " + name);
+    new WaitCommand(session, timeout).await(name, Status.COMPLETE, limit);
+    session.nodeWrights().delete(name);
+    if (session.format().machineReadable()) {
+      ObjectNode result = JsonYamlPrinter.object();
+      names.forEach(result.putArray("rebooted")::add);
+      session.printDocument(result);
+    } else {
+      session.console().result("Rebooted " + NodeNames.counted(names));
+    }
+    return 0;
+  }
+
+  private NodeView read(String name) {
+    return new NodeViews()
+        .of(session.api().object("/api/v1/nodes/" + ApiClient.encoded(name), Node.class));
+  }
+
+  private String create(ObjectNode request, List<String> nodes) {
+    session.preview(
+        List.of(
+            "This drains and reboots %s, %d at a time."
+                .formatted(NodeNames.counted(nodes), maxUnavailable)));
+    session.confirm(confirm.given());
+    return session.nodeWrights().create(request);
+  }
+
+  /// A second request for the same node could reboot it twice.
+  private Optional<String> unfinished(List<NodeWrightView> requests, List<NodeView> nodes) {
+    for (NodeWrightView request : requests) {
+      List<String> shared =
+          nodes.stream()
+              .filter(node -> request.spec().nodeSelector().matches(node.labels()))
+              .map(NodeView::name)
+              .toList();
+      if (finished(request) || shared.isEmpty()) {
+        continue;
+      }
+      if (shared.size() < nodes.size()) {
+        throw new Failure(
+            "nodewright \"%s\" is already rebooting %s; name only the other nodes, or delete it first"
+                .formatted(request.name(), NodeNames.counted(shared)));
+      }
+      session.console().info("Waiting for the earlier request for these nodes.");
+      return Optional.of(request.name());
+    }
+    return Optional.empty();
+  }
+
+  private static boolean finished(NodeWrightView request) {
+    return request.status().status() == Status.COMPLETE;
+  }
+}
