@@ -42,10 +42,11 @@ public record HostRevertsScenario(RealCluster cluster, HelmRelease install, Gues
         "Stop",
         GOOD
             + ", service_kubelet.conf: \"[Service]\\nEnvironment=KUBELET_EXTRA_ARGS=--no-such-flag\"");
-    awaitRecovery("RolloutStopped", "the kubelet", 2);
+    // The edit also removes sysfs.conf, whose reboot takes the place of the restart.
+    awaitRecovery("RolloutStopped", "the kubelet", 3);
 
     apply("Rollback", GOOD + " init=/bin/false");
-    awaitRecovery("RolledBack", "did not come up with the new kernel arguments", 3);
+    awaitRecovery("RolledBack", "did not come up with the new kernel arguments", 4);
     CheckFailedException.unless(
         guest.console().contains("Kernel panic"), "the kernel did not panic");
     cluster.until("the guest is back in service", TIMEOUT, () -> ready() && !cordoned());
