@@ -6,7 +6,7 @@
 export DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1 NEEDRESTART_SUSPEND=1 NEEDRESTART_MODE=l \
   APT_LISTCHANGES_FRONTEND=none APT_LISTBUGS_FRONTEND=none
 
-apt_get() { apt-get -c "$SCRATCH/apt.conf" --quiet --assume-yes "$@"; }
+apt_get() { apt-get -c "$SCRATCH/apt.conf" --option quiet=1 --assume-yes "$@"; }
 apt_cache() { apt-cache -c "$SCRATCH/apt.conf" "$@"; }
 apt_mark() { apt-mark -c "$SCRATCH/apt.conf" "$@"; }
 apt_with_holds() { apt_get -o "Dir::Etc::Preferences=$SCRATCH/preferences" --no-remove "$@"; }
@@ -20,9 +20,10 @@ installed() {
 finish_interrupted() {
   local broken
   if logged dpkg --force-confdef --force-confold --configure --pending && ! interrupted; then return; fi
-  # Only apt can fetch what was not unpacked completely, or a corrected version.
+  # Only apt can fetch what was not unpacked completely, or a corrected version. A corrected kernel
+  # comes with its metapackage, or with the DKMS module that did not build.
   write_holds || return
-  mapfile -t broken < <(dpkg-query --show --showformat '${db:Status-Status} ${binary:Package}\n' | sed -nE 's/^half-\S+ //p')
+  mapfile -t broken < <(dpkg-query --show --showformat '${db:Status-Status} ${binary:Package}\n' | sed -nE 's/^(half-\S+|unpacked) //p; s/^installed (.*-dkms.*)/\1/p')
   logged keeping_marks apt_with_holds --fix-broken --only-upgrade install "${broken[@]}" && ! interrupted
 }
 
@@ -109,12 +110,11 @@ listed_versions() {
 
 versions() { package_lists '' | listed_versions; }
 
-security_versions() {
+require_security_source() {
   # A source without packages has no list.
   [[ -s $WORK/unreadable ]] || grep -qiE '^(Suite|Codename|Label):.*security' /dev/null "$SCRATCH"/lists/*Release ||
     [[ $(package_lists '$(RELEASE)' | cut -d ' ' -f 2) == *security* ]] ||
     die 'updates: this host has no apt source with "security" in its suite or label; add one, or set updates to all'
-  security_lists | listed_versions | named_in <(installed)
 }
 
 # Filters a plan. A security fix also counts when a later version from another source has superseded it.
@@ -131,18 +131,32 @@ wanted() {
   done
 }
 
-# The host's pins are left out, so that a fix that they hold is reported.
+# The resolver would hide a fix that a pin or a missing dependency rules out.
+unapplied_fixes() {
+  local name old fix
+  installed | awk 'FILENAME == "-" { old[$1] = $2; next } old[$1] "" != $2 "" { print $1, old[$1], $2 }' - "$SCRATCH/security" |
+    while read -r name old fix; do ! dpkg --compare-versions "$fix" gt "$old" || say "$name"; done
+}
+
+# Without its metapackage, a host never gets a later kernel of its series.
+unapplied_kernel() {
+  local newest
+  newest=$({ kernels; sed -nE "s/^linux-image-($(cut -d . -f 1,2 <<<"$RUNNING")\.\S+) .*/\1/p" "$SCRATCH/offered" | same_flavor; } | sort_releases | tail -n 1)
+  [[ $newest == "$(kernels | tail -n 1)" ]] || say "linux-image-$newest"
+}
+
 find_updates() {
-  local unpinned=()
-  if [[ $UPDATES == security ]]; then
-    security_versions >"$SCRATCH/security"
-    unpinned=(-o Dir::Etc::Preferences=/dev/null -o Dir::Etc::PreferencesParts=/dev/null)
-  fi
-  simulate apt_get "${unpinned[@]}" --ignore-hold --allow-change-held-packages --allow-downgrades --allow-remove-essential dist-upgrade |
-    wanted >"$WORK/available"
+  [[ $UPDATES == all ]] || require_security_source
+  security_lists | listed_versions | tee "$SCRATCH/offered" | named_in <(installed) >"$SCRATCH/security"
+  {
+    unapplied_fixes
+    unapplied_kernel
+    [[ $UPDATES == security ]] ||
+      simulate apt_get --ignore-hold --allow-change-held-packages --allow-downgrades --allow-remove-essential dist-upgrade | wanted
+  } >"$WORK/available"
   [[ $UPDATES == security && -s $WORK/available ]] || return 0
   # The fix itself is installed, because its successor may be phased, or need a package that is held.
-  versions | named_in "$WORK/available" | { grep -vxFf "$SCRATCH/security" || true; } >>"$WORK/skipped"
+  versions | named_in "$WORK/available" | named_in "$SCRATCH/security" | { grep -vxFf "$SCRATCH/security" || true; } >>"$WORK/skipped"
 }
 
 plan_updates() {
@@ -178,8 +192,8 @@ removals() { apt_get --simulate "$@" | sed -nE 's/^(Remv|Purg) (\S+).*/\2/p'; }
 # Only kernels that apt installed as a dependency, and that nothing needs or holds. Shared headers have no flavor in their name.
 unused_kernels() {
   removals -o APT::Protect-Kernels=false autoremove | awk '
-    FILENAME == ARGV[1] { sub(/(-[a-z][a-z0-9]*)+$/, ""); keep["-" $0 "-"]; next }
-    /^linux-.*-[0-9]+\.[0-9]+\.[0-9]+/ { for (release in keep) if (index($0 "-", release)) next; print }' <(kernels_to_keep) -
+    FILENAME == ARGV[1] { sub(/(-[a-z][a-z0-9]*|-[0-9]+k)+$/, ""); keep["-" $0 "-"]; next }
+    /^(linux-.*|.*-modules)-[0-9]+\.[0-9]+\.[0-9]+/ { for (release in keep) if (index($0 "-", release)) next; print }' <(kernels_to_keep) -
 }
 
 remove_packages() { (($(removals purge "$@" | wc -l) == $#)) && logged apt_get purge "$@"; }

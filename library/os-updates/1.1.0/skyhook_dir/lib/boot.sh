@@ -64,8 +64,9 @@ prepare_boot() {
     say "$problem; building it"
     rebuild_kernel "$next" || true
     problem=$(kernel_problem "$next")
-    [[ -z $problem ]] ||
-      die "$problem, so the node is not rebooted$(controls_boot || say ', but its boot loader may still choose that kernel'); install what is missing or, $(skip_remedy "$next")"
+    [[ -z $problem ]] || controls_boot ||
+      die "$problem, so the node is not rebooted; install what is missing or remove that kernel, because the boot loader may choose it"
+    [[ -z $problem ]] || die "$problem, so the node is not rebooted; install what is missing or, $(skip_remedy "$next")"
   fi
   if [[ $next == "$RUNNING" ]]; then
     if [[ $(newer_kernels) ]]; then keep_running_kernel; else release_boot_loader; fi

@@ -114,7 +114,8 @@ fail() {
   # The message reaches the cluster, and a repository's URL may have a password.
   sed -i -E 's,://[^/ ]*@,://,g' "$WORK/output"
   tail -n 20 "$WORK/output" >&2
-  cause=$(grep -m 1 -E '^(dpkg: error|E: |W: Failed|Error:? [^ ]| Problem)' "$WORK/output") ||
+  cause=$(grep -m 1 'No space left' "$WORK/output") ||
+    cause=$(grep -m 1 -E '^(dpkg: error|E: |W: Failed|Error:? [^ ]| Problem)' "$WORK/output") ||
     cause=$(tail -n 1 "$WORK/output")
   cause=${cause#[EW]: }
   cause=${cause%[:.]}

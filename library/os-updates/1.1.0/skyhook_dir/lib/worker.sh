@@ -10,6 +10,8 @@
 require_repositories() {
   can_list_updates && return
   cp "$WORK/refresh" "$WORK/output"
+  ! grep -q "changed its '" "$WORK/output" ||
+    fail 'apt cannot read a repository' 'if you expect that, run apt-get update --allow-releaseinfo-change on this host'
   fail "$MANAGER cannot read a repository" "check this host's sources and its access to them"
 }
 
@@ -26,10 +28,18 @@ limit_to_pin() {
   summarize 'left for the next round' <(outside_pin <"$WORK/unlimited")
 }
 
+# An inspection comes before the removal of old kernels.
+will_free_space() { [[ ! -v STEP && -f $OWN_STATE/kernels && $(unused_kernels 2>/dev/null) ]]; }
+
 plan() {
   require_repositories
   find_updates
   plan_updates
+  if installs_kernel "$WORK/plan" && ! has_room_for_kernel && ! will_free_space; then
+    say 'the new kernel is held back, because /boot has no room for it'
+    kernel_packages "$WORK/plan" | sed 's/[: ].*//' >>"$WORK/holds"
+    plan_updates
+  fi
   not_named_in "$WORK/plan" <"$WORK/available" >"$WORK/held-back"
   [[ -z $PIN ]] || limit_to_pin
   # The host's configuration can override holds, as with dnf's disable_excludes.
@@ -48,13 +58,8 @@ inspect() {
   refresh
   plan
   # No node is drained for updates that cannot fit.
-  [[ $# == 1 || ! -s $WORK/plan || ! -f $OWN_STATE/kernels || $(unused_kernels) ]] || check_space
+  [[ $# == 1 || ! -s $WORK/plan ]] || will_free_space || require_plan_space
   cp "$WORK"/{plan,held-back,unreadable} "$1"
-}
-
-check_space() {
-  ! installs_kernel "$WORK/plan" || require_space_for_kernel
-  require_plan_space
 }
 
 remove_unused_kernels() {
@@ -67,11 +72,13 @@ remove_unused_kernels() {
 recover() {
   say 'finishing an interrupted dpkg run'
   installed >"$WORK/before"
+  [[ $(unfinished_packages) != *linux-image* ]] || keep_running_kernel
   finish_interrupted || { remove_unused_kernels && finish_interrupted; } ||
     fail 'an interrupted dpkg run cannot be finished' 'a retry installs a corrected version once there is one'
   installed | awk 'FILENAME == ARGV[1] { old[$1] = $2; next } old[$1] "" != $2 "" { print $1, (old[$1] == "" ? "-" : old[$1]), $2 }' \
     "$WORK/before" - >"$WORK/corrected"
   record "$WORK/corrected"
+  summarize 'replaced with a later version' "$WORK/corrected"
 }
 
 # On the Red Hat family, the installation makes a new kernel the default again.
@@ -94,10 +101,11 @@ update() {
     record /dev/null
     return
   fi
+  note_needed_modules
   if interrupted; then recover; fi
   remove_unused_kernels
   plan
-  [[ ! -s $WORK/plan ]] || check_space
+  [[ ! -s $WORK/plan ]] || require_plan_space
   if needs_drain "$WORK/plan" && is_in_service; then
     # They appeared after needs-interrupt answered. It is asked again, and then config runs again.
     say 'these updates wait for a drain'

@@ -135,3 +135,51 @@ test_the_journal_does_not_grow() {
   roll_back
   has app=1
 }
+
+test_a_corrected_kernel_replaces_one_whose_script_fails() {
+  boot "$(release 1)"
+  publish_kernel main 1
+  preinstall_kernel
+  publish_kernel security 2 'exit 11'
+  fails config 'could not install'
+  publish_kernel security 3
+  configure
+  has_kernels 1 3
+}
+
+test_fixes_that_the_resolver_does_not_offer_are_reported() {
+  boot "$(release 1)"
+  preinstall app lib
+  publish security app 2
+  publish security lib 2 'Depends: absent'
+  publish_kernel security 2
+  echo 'APT::Default-Release "test-main"; quiet "2";' >/etc/apt/apt.conf.d/99local
+  echo 'deb [trusted=yes] file:/retired ./' >>/etc/apt/sources.list
+  for updates in security all; do
+    set_key updates $updates
+    answers recheck clean
+    printed '^nodewright.held=3 app lib linux-image-6.1.0-2-amd64$'
+  done
+}
+
+test_old_kernels_go_with_their_shared_headers_and_modules() {
+  release() { echo "6.8.0-100$1-nvidia-64k"; }
+  for n in 1 2 3; do
+    publish_kernel main $n
+    publish main linux-nvidia-headers-6.8.0-100$n 1
+    publish main "lustre-client-modules-$(release $n)" 1 "Depends: linux-image-$(release $n), linux-nvidia-headers-6.8.0-100$n"
+  done
+  dpkg --install /repo/main/*-6.8*.deb
+  apt-mark auto '~n-6.8'
+  boot "$(release 3)"
+  configure
+  has_kernels 2 3
+}
+
+test_a_kernel_needs_the_extra_modules_that_are_loaded() {
+  boot "$(release 1)"
+  mkdir -p /sys/module/ib_ipoib
+  echo /lib/modules/1/kernel/ib_ipoib.ko.zst >"/var/lib/dpkg/info/linux-modules-extra-$(release 1).list"
+  touch "/boot/vmlinuz-$(release 2)"
+  fails config 'loaded now: ib_ipoib'
+}

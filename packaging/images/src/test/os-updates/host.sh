@@ -74,6 +74,12 @@ eventually() {
   done
 }
 
+# shellcheck disable=SC2016 # for the stub
+boot() { install -D <(printf '#!/bin/sh\n[ "$1" = -r ] && echo %s || exec /usr/bin/uname "$@"\n' "$1") /usr/local/bin/uname; }
+reboot_into() { boot "$(release "$1")" && rm -f /run/nodewright-os-updates.* && step post_interrupt; }
+has_kernels() { [[ $(cd /boot && echo vmlinuz-*) == "$(for n; do echo "vmlinuz-$(release "$n")"; done | xargs)" ]] || fail "the kernels are $(ls /boot)"; }
+module() { install -D /dev/null "/lib/modules/$(release "$1")/$2"; }
+
 # A $SCRIPT that keeps its transaction open.
 # shellcheck disable=SC2034 # for the tests
 BLOCK='touch /tmp/started; until [ -e /tmp/continue ]; do sleep 0.1; done; echo continuing; touch /tmp/finished'

@@ -41,7 +41,7 @@ class NodeRebootTest {
     cluster.apply(POLICY.formatted(0)).apply(PAUSED);
     String backup = reboot(0, "node-0 --dry-run");
     assertContains(reboot(1, "node-0 node-1 --max-unavailable 2 --timeout 1s"), "timed out");
-    assertContains(reboot(1, "node-1 node-2"), "is already rebooting");
+    assertContains(reboot(1, "node-1 node-2"), "already has a request for");
     Await.until(
         "the policy holds the request",
         Duration.ofMinutes(5),

@@ -4,14 +4,19 @@ import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -220,5 +225,80 @@ class UpdateRoundsTest extends InspectionFixture {
         fleet.condition("nw", "Drifted").orElseThrow().message(),
         "NotFullyPatched on n1 (package app): held back: runc\n");
     assertComplete();
+  }
+
+  @Test
+  void anApprovalInsideTheWindowRebootsOnlyOneNode() {
+    installWithCanary();
+    awaitWindow();
+    fleet.withoutMaintenance("p").runToCompletion();
+    approve().runToCompletion();
+    assertVersions(2, 2, 2, 2);
+    assertEquals(1, hosts.reboots().size());
+
+    approve().runToCompletion();
+    assertRebootedOnce();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ignoringOrResettingTheCanaryRejectsItsRound(boolean ignore) {
+    installWithCanary();
+    hosts.publish();
+    runFor(INTERVAL);
+    String canary = reached().getFirst();
+    hosts.publish();
+    (ignore ? fleet.ignore(canary, true) : fleet.reset(canary, "nw")).runToCompletion();
+    approve().runToCompletion();
+
+    NODES.stream()
+        .filter(node -> !node.equals(canary))
+        .forEach(node -> assertEquals(3, hosts.version(node)));
+  }
+
+  @Test
+  void aNewNodeGetsNothingThatAwaitsApproval() {
+    installWithCanary();
+    hosts.publish();
+    runFor(INTERVAL);
+    fleet.nodes("n5").runToCompletion();
+
+    assertEquals(Status.COMPLETE, fleet.status("n5", "nw"));
+    assertEquals(1, hosts.version("n5"));
+  }
+
+  @Test
+  void aNodeThatCannotDrainHoldsNoLaterRound() {
+    install(
+        updates()
+            .budget(new Budget.Count(2))
+            .scheduling(new Scheduling(true, false, ""))
+            .protecting("kind", "training"));
+    fleet.pods().add(PodBuilder.aPod("job").label("kind", "training"));
+    hosts.publishKernel();
+    runFor(INTERVAL);
+    hosts.publish();
+    runFor(INTERVAL);
+
+    assertVersions(2, 3, 3, 3);
+  }
+
+  @Test
+  void aCorrectionReplacesTheUpdateThatMadeTheCanaryUnhealthy() {
+    install(updates());
+    fleet.maintenance(MaintenancePolicyBuilder.aPolicy("p").soak(Duration.ofHours(1)).build());
+    hosts.publish();
+    while (reached().isEmpty()) {
+      runFor(Duration.ofMinutes(5));
+    }
+    fleet.health("p", new HealthFacts("", new TreeMap<>(Map.of(reached().getFirst(), "no GPUs"))));
+    runFor(INTERVAL);
+    hosts.publish();
+    runFor(INTERVAL);
+    assertVersions(1, 1, 1, 3);
+
+    fleet.health("p", HealthFacts.PASSING);
+    runFor(Duration.ofMinutes(70));
+    assertVersions(1, 1, 3, 3);
   }
 }

@@ -125,9 +125,9 @@ final class NodeRebootCommand implements Callable<Integer> {
       if (finished(request) || shared.isEmpty()) {
         continue;
       }
-      if (shared.size() < nodes.size()) {
+      if (shared.size() < nodes.size() || RebootRequest.size(request) != nodes.size()) {
         throw new Failure(
-            "nodewright \"%s\" is already rebooting %s; name only the other nodes, or delete it first"
+            "nodewright \"%s\" already has a request for %s; wait until it is complete, or delete it"
                 .formatted(request.name(), NodeNames.counted(shared)));
       }
       session.console().info("Waiting for the earlier request for these nodes.");

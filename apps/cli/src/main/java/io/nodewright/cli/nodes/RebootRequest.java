@@ -5,6 +5,7 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.library.Catalog;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -85,6 +86,13 @@ public final class RebootRequest {
         .put("needs_interrupt.sh", NEEDS_INTERRUPT)
         .put("config.sh", REMOVE_OLD_REQUESTS);
     return json;
+  }
+
+  /// How many nodes a stored request is for.
+  public static long size(NodeWrightView request) {
+    return request.spec().packages().values().stream()
+        .flatMap(spec -> spec.configMap().getOrDefault("boot-ids", "").lines())
+        .count();
   }
 
   private static void requireUsable(NodeView node) {

@@ -65,6 +65,9 @@ public sealed interface Admission {
     QUEUE,
     /// The node is uncordoned while it waits.
     RELEASE_CORDON,
+
+    /// A routine reboot that the node is ready for becomes a repair of its own.
+    DEFER_REBOOT,
     /// A drain in progress is suspended, together with its timeout, and resumes later.
     SUSPEND_DRAIN
   }

@@ -16,19 +16,38 @@ import java.util.Optional;
 
 /// Holds a repair that does not belong to the current round of updates.
 final class UpdateRoundCheck implements AdmissionCheck {
-  private static final Held NEXT_ROUND =
-      queued("waiting for the next round of updates, once the other nodes have had this one", "");
+  private static final Held LATER =
+      queued("its reboot joins those that are already waiting", "")
+          .with(Admission.HoldOption.DEFER_REBOOT);
 
+  private final Held nextRound;
   private final UpdateRounds rounds;
   private final boolean begun;
 
   /// With `pauseAt`, other work must neither take a canary's place nor share its approval.
   private final boolean exclusive;
 
+  /// A canary whose reboot waits is no evidence for the reboots of the nodes that follow it.
+  private final boolean rebootsWait;
+
   UpdateRoundCheck(Scope scope) {
     rounds = new UpdateRounds(scope.representatives().values());
     begun = scope.repairRound().equals(rounds.latest());
     exclusive = !scope.context().view().spec().rollout().pauseAt().isEmpty();
+    rebootsWait =
+        exclusive
+            && scope.representatives().values().stream().anyMatch(UpdateRoundCheck::awaitsReboot);
+    nextRound =
+        queued(
+            "waiting for the next round of updates; this one has yet to finish on " + rounds.next(),
+            "");
+  }
+
+  private static boolean awaitsReboot(NodeContext node) {
+    return RoutineRepairs.onlyDue(node)
+        && !node.ignored()
+        && node.packages().values().stream()
+            .anyMatch(spec -> RoutineRepairs.cause(node, spec).rebootSince().isPresent());
   }
 
   @Override
@@ -42,9 +61,16 @@ final class UpdateRoundCheck implements AdmissionCheck {
           "waiting until NodeWright %s has returned the node to service".formatted(other.get()),
           "see NodeWright " + other.get());
     }
+    if (rebootsWait
+        && !PolicyExemption.candidate(node)
+        && UpdateRounds.work(node) != Work.REBOOT
+        && node.packages().values().stream()
+            .anyMatch(spec -> RoutineRepairs.deferrable(node, spec))) {
+      return LATER;
+    }
     boolean idle =
         !node.record().cordons() && Rechecks.allInstalled(node) && !PolicyExemption.candidate(node);
-    return idle && rounds.leading() != Work.NONE && waits(node) ? NEXT_ROUND : Admission.OPEN;
+    return idle && rounds.leading() != Work.NONE && waits(node) ? nextRound : Admission.OPEN;
   }
 
   private boolean waits(NodeContext node) {

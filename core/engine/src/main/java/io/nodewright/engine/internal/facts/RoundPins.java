@@ -5,6 +5,8 @@ import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.Approval;
+import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,31 +54,37 @@ public final class RoundPins {
 
   /// The pin for the package's next Job; empty if the node may install anything.
   public Optional<String> of(NodeContext node, PackageSpec spec) {
+    Optional<String> nothing = Optional.of(UpdateReport.NOTHING);
     return onlyReboots(node, spec)
-        ? Optional.of(UpdateReport.NOTHING)
+        ? nothing
         : id(node, spec)
-            .flatMap(
-                id ->
-                    found
-                        .computeIfAbsent(spec.ref().key() + id, _ -> find(spec, id))
-                        .or(
-                            () ->
-                                Optional.of(UpdateReport.NOTHING)
-                                    .filter(_ -> isOfRollout(id) && lostCanary(node, spec))));
+            .flatMap(id -> found.computeIfAbsent(spec.ref().key() + id, _ -> find(spec, id)))
+            .or(() -> nothing.filter(_ -> lacksCanary(node, spec)));
   }
 
-  /// The approval of a rollout outlives its canary's Node, and so may be left without a pin.
-  private static boolean lostCanary(NodeContext node, PackageSpec spec) {
-    ReconcileContext context = node.context();
-    return node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).updates().pin().isPresent()
-        && Approval.parse(context.view().annotations().approved())
-            .filter(each -> each.sequence() == context.revision().state().sequence())
+  /// Whether the node must leave its updates to a later round. A new or reset node would otherwise
+  /// get those of a round that is held. And a rollout's approval outlives its canary, unlike its
+  /// pin.
+  private static boolean lacksCanary(NodeContext node, PackageSpec spec) {
+    if (!spec.inspection().repairs()
+        || RoutineRepairs.cause(node, spec).present()
+        || node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).updates().pin().isEmpty()) {
+      return false;
+    }
+    NodeWrightView view = node.context().view();
+    CurrentRevision revision = node.context().revision();
+    return revision.complete()
+        ? Stream.of(RolloutStatus.AWAITING_APPROVAL, RolloutStatus.STOPPED)
+            .anyMatch(type -> view.status().trueCondition(type).isPresent())
+        : Approval.parse(view.annotations().approved())
+            .filter(each -> each.sequence() == revision.state().sequence())
             .isPresent();
   }
 
   /// A node withdraws a pin by storing the one that allows nothing.
   private Optional<String> find(PackageSpec spec, String id) {
     return scope.nodes().values().stream()
+        .filter(node -> !node.ignored())
         .flatMap(node -> Stream.ofNullable(node.inspections(spec).pins().get(id)))
         .min(Comparator.comparing(pin -> !pin.equals(UpdateReport.NOTHING)));
   }

@@ -1,8 +1,11 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -43,6 +46,25 @@ public final class RoutineRepairs {
     return answer == InspectionOutcome.DRAIN
         || answer == InspectionOutcome.INTERRUPT
         || !cause(node, spec).has(UpdateReport.Kind.PENDING);
+  }
+
+  /// Whether the package has run on a node in service, and only a routine reboot is left.
+  public static boolean deferrable(NodeContext node, PackageSpec spec) {
+    PackageRecord entry = node.entries().get(spec.ref());
+    PackageInspections stored = node.inspections(spec);
+    if (entry == null
+        || stored.latest(Inspection.STILL_NEEDS_INTERRUPT).updates().rebootSince().isEmpty()) {
+      return false;
+    }
+    InterruptNeed need = new InterruptNeed(node, spec, entry);
+    return spec.inspection().repairs()
+        && !stored.repairs().exhausted()
+        && need.foundLate()
+        && need.mandatory() instanceof Interrupt.None
+        && !node.record().cordons()
+        && !DisruptiveWork.begun(node)
+        && !node.context().view().deleting()
+        && !node.context().uninstalls(spec);
   }
 
   /// The NodeWright that has passed the node's waiting repair, and cordoned the node.

@@ -23,6 +23,8 @@ public final class UpdateRounds {
     LIVE_UPDATES,
     DRAINED_UPDATES,
     REBOOT,
+    /// The updates are installed, so a drain that hangs holds no round.
+    FINISHING,
     NONE;
 
     public boolean live() {
@@ -33,6 +35,9 @@ public final class UpdateRounds {
   private final Instant latest;
   private Instant lastActive;
   private boolean latestInstalls;
+  private boolean latestPinned;
+  private boolean latestWithdrawn;
+  private String next = "";
   private Work leading = Work.NONE;
   private Instant round = Instant.EPOCH;
 
@@ -48,8 +53,11 @@ public final class UpdateRounds {
       Work work = work(node);
       if (work != Work.NONE && work.compareTo(leading) <= 0 && mayProceed(node)) {
         Instant own = roundOf(node);
-        round = work != leading || own.isBefore(round) ? own : round;
-        leading = work;
+        if (work != leading || own.isBefore(round)) {
+          round = own;
+          leading = work;
+          next = node.name();
+        }
       }
     }
   }
@@ -60,10 +68,10 @@ public final class UpdateRounds {
     if (repairs.round().equals(latest) && latest.isAfter(Instant.EPOCH)) {
       lastActive = repairs.last().isAfter(lastActive) ? repairs.last() : lastActive;
       String pin = stored.pins().get(RoundPins.id(latest));
-      latestInstalls |=
-          pin == null
-              ? repairs.running() && installs(node, spec)
-              : !pin.equals(UpdateReport.NOTHING);
+      boolean installs = pin != null || (repairs.running() && installs(node, spec));
+      latestInstalls |= installs;
+      latestPinned |= installs && !node.ignored();
+      latestWithdrawn |= UpdateReport.NOTHING.equals(pin);
     }
   }
 
@@ -84,6 +92,11 @@ public final class UpdateRounds {
     return round;
   }
 
+  /// A node that keeps the round open.
+  public String next() {
+    return next;
+  }
+
   public Work leading() {
     return leading;
   }
@@ -100,6 +113,10 @@ public final class UpdateRounds {
   private static Work work(NodeContext node, PackageSpec spec) {
     if (!installs(node, spec)) {
       return Work.REBOOT;
+    }
+    PackageInspections stored = node.inspections(spec);
+    if (stored.repairs().running() && stored.latest(Inspection.STILL_NEEDS_INTERRUPT).present()) {
+      return Work.FINISHING;
     }
     if (RoutineRepairs.awaitsDrain(node, spec)) {
       return Work.DRAINED_UPDATES;
@@ -120,7 +137,8 @@ public final class UpdateRounds {
     Instant found = stored.latest(Inspection.RECHECK).since();
     boolean fits =
         !stored.repairs().round().equals(latest)
-            && installs(node, spec) == latestInstalls
+            && (installs(node, spec) ? latestPinned : !latestInstalls)
+            && !latestWithdrawn
             && found.isBefore(lastActive.plus(spec.inspection().recheckEvery()));
     return fits || stored.repairs().running()
         ? latest

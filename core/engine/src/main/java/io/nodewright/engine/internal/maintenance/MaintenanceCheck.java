@@ -39,7 +39,11 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   private static final Set<HoldOption> QUEUED = EnumSet.of(HoldOption.QUEUE);
   private static final Set<HoldOption> WINDOW_CLOSED =
-      EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON, HoldOption.SUSPEND_DRAIN);
+      EnumSet.of(
+          HoldOption.QUEUE,
+          HoldOption.RELEASE_CORDON,
+          HoldOption.SUSPEND_DRAIN,
+          HoldOption.DEFER_REBOOT);
 
   private final Scope scope;
   private final List<PolicyLedger> ledgers;

@@ -4,9 +4,11 @@ import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,10 +27,7 @@ public final class PinRecorder {
         SortedMap<String, String> kept = new TreeMap<>(stored.pins());
         kept.keySet()
             .removeIf(id -> RoundPins.isOfRollout(id) && node.context().revision().complete());
-        if (spec.inspection().repairDue()
-            && stored.repairs().running()
-            && node.health().unhealthy()) {
-          // Once this node has its correction, no other may get what made it unhealthy.
+        if (withdraws(node, work, spec)) {
           kept.replaceAll((_, _) -> UpdateReport.NOTHING);
         }
         work.put(spec.ref(), stored.toBuilder().pins(kept).build());
@@ -37,6 +36,17 @@ public final class PinRecorder {
             .ifPresent(id -> add(node, work, spec, id, pins));
       }
     }
+  }
+
+  /// No other node may get what has made this one unhealthy, or what a person has run it again for.
+  private static boolean withdraws(NodeContext node, NodePlanBuilder work, PackageSpec spec) {
+    PackageRecord before = node.entries().get(spec.ref());
+    if (spec.inspection().repairDue()) {
+      return work.inspections(spec.ref()).repairs().running() && node.health().unhealthy();
+    }
+    return node.context().revision().complete()
+        && !Rechecks.repairing(node, spec)
+        && (before == null || before.state().open());
   }
 
   private static void add(

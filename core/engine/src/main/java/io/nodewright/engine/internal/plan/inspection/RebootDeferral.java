@@ -5,17 +5,14 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.inspection.UpdateReport;
+import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
-import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.RoutineRepairs;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
-import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.status.Verdict;
 
 /// Turns a routine reboot that has to wait for its window into a repair of its own. The work that
 /// led to it then ends, and the node can be checked and updated again. The package record still
@@ -29,10 +26,7 @@ public final class RebootDeferral {
       return;
     }
     for (PackageSpec spec : node.packages().values()) {
-      PackageRecord entry = node.entries().get(spec.ref());
-      if (entry != null
-          && holds.has(Verdict.Reason.MAINTENANCE_WINDOW)
-          && deferrable(node, spec, entry)) {
+      if (holds.has(Admission.HoldOption.DEFER_REBOOT) && RoutineRepairs.deferrable(node, spec)) {
         defer(node, work, spec);
       } else if (RoutineRepairs.awaitsDrain(node, spec)
           && (node.order().isPresent() || RoutineRepairs.overtakenBy(node).isPresent())
@@ -41,18 +35,6 @@ public final class RebootDeferral {
         work.put(spec.ref(), work.inspections(spec.ref()).without(Inspection.NEEDS_INTERRUPT));
       }
     }
-  }
-
-  private static boolean deferrable(NodeContext node, PackageSpec spec, PackageRecord entry) {
-    InterruptNeed need = new InterruptNeed(node, spec, entry);
-    PackageInspections stored = node.inspections(spec);
-    return spec.inspection().repairs()
-        && !stored.repairs().exhausted()
-        && stored.latest(Inspection.STILL_NEEDS_INTERRUPT).updates().rebootSince().isPresent()
-        && need.foundLate()
-        && need.mandatory() instanceof Interrupt.None
-        && !node.context().view().deleting()
-        && !node.context().uninstalls(spec);
   }
 
   /// The requested recheck completes the finding, which so far has only the reboot.
