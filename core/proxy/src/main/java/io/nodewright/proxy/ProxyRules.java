@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Chooses the proxy for a server as kubectl does: the kubeconfig's `proxy-url`, else
 /// `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` in upper or lower case.
@@ -13,6 +15,8 @@ public final class ProxyRules {
 
   private static final Map<String, Integer> PORTS =
       Map.of("http", 80, "https", 443, "socks5", 1080, "socks5h", 1080);
+
+  private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.*]|[^:]*):([0-9]+)");
 
   static {
     // Allow basic proxy authentication for HTTPS, as curl and Go do. Java disables it by default.
@@ -68,12 +72,24 @@ public final class ProxyRules {
       return true;
     }
     return Arrays.stream(list.toLowerCase(Locale.ROOT).split(",", -1))
-        .map(String::strip)
+        .map(each -> hostOf(each.strip(), server))
         .filter(each -> !each.isEmpty())
         .anyMatch(
             each ->
                 each.equals("*")
                     || (address.isPresent() ? within(address.get(), each) : below(host, each)));
+  }
+
+  /// An entry without its port and brackets; empty if it has a port other than the server's.
+  private static String hostOf(String entry, URI server) {
+    Matcher parts = HOST_AND_PORT.matcher(entry);
+    if (!parts.matches()) {
+      return entry;
+    }
+    int port = server.getPort() < 0 ? PORTS.getOrDefault(server.getScheme(), -1) : server.getPort();
+    return parts.group(2).equals(Integer.toString(port))
+        ? parts.group(1).replaceAll("[\\[\\]]", "")
+        : "";
   }
 
   /// `example.com` matches that domain and its subdomains; `.example.com` and `*.example.com` match

@@ -27,6 +27,12 @@ class ProxyRulesTest {
           https://11.1.2.3:6443       | 10.0.0.0/8            | false
           https://10.1.2.3:6443       | 10.1.2.3              | true
           https://[fd00::1]:6443      | fd00::/8              | true
+          https://example.com:6443    | example.com:6443      | true
+          https://example.com:6443    | example.com:443       | false
+          https://api.example.com     | .example.com:443      | true
+          https://10.1.2.3:6443       | 10.1.2.3:6443         | true
+          https://[fd00::1]:6443      | [fd00::1]:6443        | true
+          https://[fd00::1]:6443      | fd00::1               | true
           https://localhost:6443      | ''                    | true
           https://127.0.0.1:6443      | ''                    | true
           https://api.example.com     | ''                    | false
