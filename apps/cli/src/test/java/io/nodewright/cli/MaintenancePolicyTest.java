@@ -135,7 +135,7 @@ class MaintenancePolicyTest extends MaintenancePolicyTestBase {
       awaitComplete("alerts");
     }
     policy("outage", "healthChecks: [{name: up, prometheus: {query: up == 0}}]");
-    assertContains(status("outage").healthFailure(), "ConnectException");
+    assertContains(status("outage").healthFailure(), "cannot connect");
   }
 
   @Test

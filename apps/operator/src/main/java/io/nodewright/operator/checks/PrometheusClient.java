@@ -1,5 +1,6 @@
 package io.nodewright.operator.checks;
 
+import io.nodewright.operator.http.HttpCall;
 import io.nodewright.operator.http.HttpCredentials;
 import io.nodewright.operator.http.ResponseSanitizer;
 import io.nodewright.operator.settings.PrometheusSettings;
@@ -51,8 +52,7 @@ record PrometheusClient(PrometheusSettings settings) {
       } catch (ExecutionException e) {
         return Optional.of(
             "the request to %s failed: %s"
-                .formatted(
-                    settings.url() + route.via(), quoting.quote(String.valueOf(e.getCause()))));
+                .formatted(settings.url() + route.via(), HttpCall.describe(e)));
       }
     } catch (TimeoutException e) {
       return Optional.of(

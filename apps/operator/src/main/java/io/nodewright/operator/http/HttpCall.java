@@ -67,7 +67,8 @@ public final class HttpCall {
     }
   }
 
-  private static String describe(Throwable error) {
+  /// Says why a request failed, without the URL or any text from the server.
+  public static String describe(Throwable error) {
     String problem = "the connection was closed, or the response is invalid";
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
       problem =
@@ -77,6 +78,8 @@ public final class HttpCall {
             case SSLException _ -> "TLS failed; for a private CA, add ca.crt to the Secret";
             case IOException e when String.valueOf(e.getMessage()).startsWith("Tunnel failed") ->
                 e.getMessage() + "; check HTTPS_PROXY and NO_PROXY";
+            case IOException e when String.valueOf(e.getMessage()).contains("exceeds capacity") ->
+                "the response is too large";
             default -> problem;
           };
     }

@@ -150,6 +150,21 @@ class PrometheusClientTest {
   }
 
   @Test
+  void aConnectionErrorIsASentence() {
+    server.stop(0);
+    String failure = query(60);
+    assertTrue(
+        failure.endsWith("failed: cannot connect; check the URL and any egress rules"), failure);
+  }
+
+  @Test
+  void anOversizedResponseIsReportedAsSuch() {
+    answer(200, " ".repeat(2 << 20));
+    String failure = query(60);
+    assertTrue(failure.endsWith("failed: the response is too large"), failure);
+  }
+
+  @Test
   void aStalledBodyTimesOut() {
     server.createContext("/", exchange -> exchange.sendResponseHeaders(200, 100));
     assertEquals("Prometheus did not answer within 1s", query(1));
