@@ -17,4 +17,7 @@ spec:
     # Needs the Helm value controllerManager.manager.env.prometheusUrl.
     - name: alerts
       prometheus:
-        query: 'ALERTS{severity="critical",alertstate="firing",alertname!~"NodeWright.*"}'
+        # Also fails unless an always-firing alert, Watchdog, shows that rules have run for five minutes.
+        query: >-
+          ALERTS{severity="critical",alertname!~"NodeWright.*"}
+          or label_replace(absent(ALERTS{alertname="Watchdog"} and on (alertname) ALERTS offset 5m), "alertname", "WatchdogMissing", "", "")
