@@ -2,9 +2,10 @@ package io.nodewright.images;
 
 import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.oci.image.ImageLayout;
-import io.nodewright.oci.registry.DockerConfig;
+import io.nodewright.oci.image.ImageSet;
 import io.nodewright.oci.registry.ImagePusher;
 import io.nodewright.oci.registry.Registry;
+import io.nodewright.oci.registry.RegistryLogins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "push",
     description = {
-      "Push built images to a registry, with the credentials of ~/.docker/config.json.",
+      "Push built images to a registry, with the credentials of docker login or podman login.",
       "Each image's SBOM is attached to it."
     },
     mixinStandardHelpOptions = true)
@@ -69,7 +70,9 @@ final class PushCommand implements Callable<Integer> {
                 tag.isEmpty() ? full.substring(full.lastIndexOf(':') + 1) : tag,
                 images,
                 new ImagePusher(
-                    to, program.name(), DockerConfig.of(System.getenv()).credentials(to.host()))));
+                    to,
+                    program.name(),
+                    new RegistryLogins(System.getenv()).find(to, program.name()))));
       }
     }
     if (uploads.isEmpty()) {
@@ -98,7 +101,7 @@ final class PushCommand implements Callable<Integer> {
   }
 
   private void warnIfReplacing(Upload upload, Registry to) throws IOException {
-    String digest = ImagePusher.digest(upload.images());
+    String digest = ImageSet.of(upload.images()).digest();
     upload
         .push()
         .published(upload.tag())

@@ -2,8 +2,9 @@ package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.Architecture;
-import io.nodewright.oci.registry.DockerConfig;
 import io.nodewright.oci.registry.ImagePuller;
+import io.nodewright.oci.registry.Registry;
+import io.nodewright.oci.registry.RegistryLogins;
 import io.nodewright.packages.image.BaseImage;
 import io.nodewright.packages.image.BaseLayers;
 import java.io.IOException;
@@ -43,9 +44,14 @@ final class ImageFlags {
           "invalid --platform \"%s\": expected one platform, such as linux/amd64 or linux/arm64"
               .formatted(platform));
     }
-    DockerConfig config = DockerConfig.of(context.environment());
+    RegistryLogins logins = new RegistryLogins(context.environment());
     return BaseImage.parse(
-            base, image -> new ImagePuller(image, plain, config.credentials(image.host())))
+            base,
+            image ->
+                new ImagePuller(
+                    image,
+                    plain,
+                    logins.find(Registry.parse(image.registry(), plain), image.name())))
         .fetch(platform.split("/", -1)[1], work);
   }
 

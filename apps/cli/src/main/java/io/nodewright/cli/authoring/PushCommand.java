@@ -3,19 +3,15 @@ package io.nodewright.cli.authoring;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.UsageFailure;
-import io.nodewright.oci.image.ImageLayout;
-import io.nodewright.oci.image.ImageSource;
-import io.nodewright.oci.registry.DockerConfig;
+import io.nodewright.oci.image.ImageSet;
 import io.nodewright.oci.registry.ImagePusher;
 import io.nodewright.oci.registry.Registry;
+import io.nodewright.oci.registry.RegistryLogins;
 import io.nodewright.packages.trial.WorkFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
     name = "push",
     description = {
       "Push a package image to a registry.",
-      "Uses the credentials in ~/.docker/config.json, as written by docker login."
+      "Uses the credentials of docker login or podman login."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} package push <layout or archive…> <name:tag> [flags]",
     footer = {
@@ -57,7 +53,9 @@ public final class PushCommand implements Callable<Integer> {
     ImageName as = ImageName.parse(arguments.getLast());
     try (WorkFolder work = WorkFolder.make("")) {
       Registry registry = Registry.parse(as.registry(), plain);
-      push(images(work.path()), registry, as);
+      List<Path> sources =
+          arguments.subList(0, arguments.size() - 1).stream().map(Path::of).toList();
+      push(ImageSet.read(sources, work.path()), registry, as);
     } catch (IOException e) {
       throw AuthoringContext.failure(e);
     } catch (IllegalArgumentException e) {
@@ -66,31 +64,17 @@ public final class PushCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<ImageLayout> images(Path work) throws IOException {
-    Map<String, ImageLayout> byArchitecture = new TreeMap<>();
-    for (String source : arguments.subList(0, arguments.size() - 1)) {
-      ImageLayout image =
-          new ImageSource(Path.of(source)).layout(Files.createTempDirectory(work, "image"));
-      if (byArchitecture.put(image.architecture(), image) != null) {
-        throw new Failure(
-            "%s: a second image for linux/%s; pass one per platform"
-                .formatted(source, image.architecture()));
-      }
-    }
-    return List.copyOf(byArchitecture.values());
-  }
-
-  private void push(List<ImageLayout> images, Registry registry, ImageName as) throws IOException {
+  private void push(ImageSet images, Registry registry, ImageName as) throws IOException {
     boolean dry = context.dryRun().getAsBoolean();
-    String digest = ImagePusher.digest(images);
+    String digest = images.digest();
     int uploads = 0;
     if (!dry) {
       ImagePusher push =
           new ImagePusher(
               registry,
               as.name(),
-              DockerConfig.of(context.environment()).credentials(registry.host()));
-      digest = push.images(images, as.tag());
+              new RegistryLogins(context.environment()).find(registry, as.name()));
+      push.push(images, as.tag());
       uploads = push.uploads();
     }
     if (context.format().get().machineReadable()) {

@@ -1,14 +1,14 @@
 package io.nodewright.oci.image;
 
 import io.nodewright.oci.layer.TarReader;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 
-/// A local image: an OCI layout directory, or a tar archive of one, as written by `skopeo copy`,
-/// `podman save --format oci-archive` and `docker save` (25 and newer).
+/// A local image: an OCI layout directory, or a plain or gzipped tar archive of one, as written by
+/// `skopeo copy`, `podman save --format oci-archive` and `docker save` (25 and newer).
 public record ImageSource(Path path) {
 
   /// Opens the image as a layout.
@@ -31,18 +31,28 @@ public record ImageSource(Path path) {
   }
 
   private void unpack(Path work) throws IOException {
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(path), 1 << 16)) {
-      new TarReader(in)
-          .each(
+    boolean supported;
+    try {
+      supported =
+          TarReader.eachInLayer(
+              path,
               (entry, content) -> {
                 // Extract only known layout paths, so that nothing is written outside `work`.
                 boolean blob = entry.path().matches("blobs/sha256/[0-9a-f]{64}");
                 if (entry.header().isFile() && (blob || entry.path().equals("index.json"))) {
                   Path target = work.resolve(entry.path());
                   Files.createDirectories(target.getParent());
-                  Files.copy(content, target);
+                  Files.copy(content, target, StandardCopyOption.REPLACE_EXISTING);
                 }
               });
+    } catch (IOException e) {
+      throw new IOException(
+          "%s: cannot extract the archive: %s"
+              .formatted(path, Objects.requireNonNullElse(e.getMessage(), "it is truncated")),
+          e);
+    }
+    if (!supported) {
+      throw new IOException(path + ": is compressed with zstd; decompress it first");
     }
   }
 }

@@ -14,9 +14,11 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLHandshakeException;
+import java.util.Objects;
+import java.util.Set;
 
 /// Sends the requests for one registry, including those to its token and storage servers.
 public final class RegistryHttp {
@@ -25,6 +27,7 @@ public final class RegistryHttp {
   private final String host;
   private final Map<String, String> environment;
   private final Map<String, HttpClient> clientsByProxy = new HashMap<>();
+  private final Set<String> reached = new HashSet<>();
 
   /// Reads the proxy and CA variables from `environment`.
   public RegistryHttp(String host, Map<String, String> environment) {
@@ -35,36 +38,49 @@ public final class RegistryHttp {
   /// Sends one request and follows no redirect.
   ///
   /// @throws UnreachableServerException if repeating the request would not help
+  /// @throws TransientException if it might
   public HttpResponse<String> send(HttpRequest request, BodyHandler<String> body)
       throws IOException, InterruptedException {
     String server = request.uri().getAuthority();
     HttpRoute route = route(request.uri());
     String via = route.via();
+    HttpClient client = client(route);
+    HttpResponse<String> response;
     try {
-      HttpResponse<String> response = client(route).send(route.authorize(request), body);
-      if (response.statusCode() == 407) {
-        throw new UnreachableServerException(
-            "cannot reach %s%s: it requires credentials; set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT"
-                .formatted(server, via));
-      }
-      return response;
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw new UnreachableServerException("cannot reach %s%s: %s".formatted(server, via, why(e)));
-    } catch (SSLHandshakeException e) {
-      if (!caused(e, CertificateException.class)) {
-        throw e;
-      }
-      throw new UnreachableServerException(
-          "%s: its certificate is not trusted (%s); for a private CA, set SSL_CERT_FILE or put it in ~/.docker/certs.d/%s/ca.crt"
-              .formatted(server, rootCause(e).getMessage(), host));
+      response = client.send(route.authorize(request), body);
     } catch (IOException e) {
-      if (String.valueOf(e.getMessage()).startsWith("Tunnel failed")) {
-        throw new UnreachableServerException(
-            "cannot reach %s%s: %s; check HTTPS_PROXY and NO_PROXY"
-                .formatted(server, via, e.getMessage()));
-      }
-      throw e;
+      throw explain(e, server, via);
     }
+    if (response.statusCode() == 407) {
+      throw new UnreachableServerException(
+          "cannot reach %s%s: it requires credentials; set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT"
+              .formatted(server, via));
+    }
+    reached.add(server);
+    return response;
+  }
+
+  private IOException explain(IOException failure, String server, String via) {
+    if (caused(failure, CertificateException.class)) {
+      return new UnreachableServerException(
+          "%s: its certificate is not trusted (%s); for a private CA, set SSL_CERT_FILE or put it in ~/.docker/certs.d/%s/ca.crt"
+              .formatted(server, rootCause(failure).getMessage(), host));
+    }
+    String detail = Objects.requireNonNullElse(failure.getMessage(), "it was closed");
+    String problem;
+    if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
+      problem = why(failure);
+    } else if (detail.startsWith("Tunnel failed")) {
+      problem = detail + "; check HTTPS_PROXY and NO_PROXY";
+    } else {
+      return new TransientException(
+          "the connection to %s%s failed: %s".formatted(server, via, detail), Duration.ZERO);
+    }
+    String message = "cannot reach %s%s: %s".formatted(server, via, problem);
+    // A server that has answered before is probably restarting. Otherwise the address is wrong.
+    return reached.contains(server)
+        ? new TransientException(message, Duration.ZERO)
+        : new UnreachableServerException(message);
   }
 
   private HttpRoute route(URI server) throws UnreachableServerException {

@@ -68,11 +68,11 @@ final class TrustedCertificates {
 
   private static List<Path> ofRegistry(String host, Map<String, String> environment)
       throws IOException {
-    String config = environment.getOrDefault("DOCKER_CONFIG", "");
-    Path docker =
-        config.isEmpty() ? Path.of(System.getProperty("user.home"), ".docker") : Path.of(config);
+    ConfigDirectories user = new ConfigDirectories(environment);
     List<Path> files = new ArrayList<>();
-    for (Path root : List.of(docker, Path.of("/etc/docker"), Path.of("/etc/containers"))) {
+    for (Path root :
+        List.of(
+            user.docker(), user.containers(), Path.of("/etc/docker"), Path.of("/etc/containers"))) {
       Path directory = root.resolve("certs.d").resolve(host);
       if (Files.isDirectory(directory) && Files.isReadable(directory)) {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.crt")) {

@@ -2,64 +2,86 @@ package io.nodewright.oci.registry;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads registry credentials from `~/.docker/config.json`, as written by `docker login` and
-/// `podman login`. The Jib library (0.27) is not used: it ignores all identity tokens but Azure's.
+/// Reads logins from Docker's `config.json`, or from Podman's `auth.json`, which has the same
+/// format.
 ///
 /// @param file need not exist
-public record DockerConfig(Path file) {
+/// @param environment for credential helpers
+record DockerConfig(Path file, Map<String, String> environment) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String DOCKER_HUB = "docker.io";
   private static final String DOCKER_HUB_KEY = "https://index.docker.io/v1/";
-  private static final String TOKEN_USER = "<token>";
 
-  /// The config file in `$DOCKER_CONFIG`, or else in `~/.docker`.
-  public static DockerConfig of(Map<String, String> environment) {
-    String folder = environment.getOrDefault("DOCKER_CONFIG", "");
-    Path where =
-        folder.isEmpty() ? Path.of(System.getProperty("user.home"), ".docker") : Path.of(folder);
-    return new DockerConfig(where.resolve("config.json"));
-  }
-
-  /// The user's credentials for a registry. Runs a credential helper if one is configured.
+  /// The credential helper's answer, or else the most specific entry for the repository.
   ///
-  /// @throws IOException if the file is malformed or the helper cannot be run
-  public Credentials credentials(String host) throws IOException {
+  /// @throws IOException if the file is malformed or the helper fails
+  Credentials credentials(String host, String repository) throws IOException {
     if (!Files.isRegularFile(file)) {
       return Credentials.NONE;
     }
     JsonNode config = read();
-    String key = host.equals(DOCKER_HUB) ? DOCKER_HUB_KEY : host;
-    String helper = config.path("credHelpers").path(key).asString("");
-    if (!helper.isEmpty()) {
-      return fromHelper(helper, key);
+    Credentials stored = fromStore(config, normalize(host));
+    if (stored.known()) {
+      return stored;
     }
-    for (String name : List.of(key, "https://" + key, "https://" + key + "/v1/")) {
-      JsonNode entry = config.path("auths").path(name);
-      Credentials found = fromEntry(entry, name);
-      if (found.known()) {
-        return found;
+    JsonNode auths = config.path("auths");
+    String image = normalize(host) + "/" + repository;
+    for (int end = image.length(); end > 0; end = image.lastIndexOf('/', end - 1)) {
+      for (String key : keysFor(image.substring(0, end), auths)) {
+        Credentials found = fromEntry(auths.path(key), key);
+        if (found.known()) {
+          return found;
+        }
       }
     }
-    String store = config.path("credsStore").asString("");
-    return store.isEmpty() ? Credentials.NONE : fromHelper(store, key);
+    return Credentials.NONE;
+  }
+
+  private Credentials fromStore(JsonNode config, String host) throws IOException {
+    JsonNode helpers = config.path("credHelpers");
+    Optional<String> key = keysFor(host, helpers).stream().findFirst();
+    String name = key.map(helpers::path).orElse(config.path("credsStore")).asString("");
+    return name.isEmpty()
+        ? Credentials.NONE
+        : new CredentialStore("docker-credential-" + name, file, environment)
+            .get(key.orElse(host.equals(DOCKER_HUB) ? DOCKER_HUB_KEY : host));
+  }
+
+  /// The keys that mean `name`, with an exact match first.
+  private static List<String> keysFor(String name, JsonNode entries) {
+    return entries.propertyNames().stream()
+        .filter(key -> normalize(key).equals(name))
+        .sorted(Comparator.comparing(key -> !key.equals(name)))
+        .toList();
+  }
+
+  /// A URL stands for its host. Any other path limits a login to that namespace, as in Podman.
+  private static String normalize(String key) {
+    return key.toLowerCase(Locale.ROOT)
+        .replaceFirst("^https?://([^/]*).*", "$1")
+        .replaceFirst("(/v[12])?/$", "")
+        .replaceFirst("^(index|registry-1)\\.docker\\.io(?=/|$)", DOCKER_HUB);
   }
 
   private JsonNode read() throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return JSON.readTree(in);
-    } catch (JacksonException e) {
-      throw new IOException(file + ": not JSON: " + e.getOriginalMessage(), e);
+    } catch (JacksonException _) {
+      // The parser's message may quote a password.
+      throw new IOException(file + ": not JSON; correct the file, or remove it and log in again");
     }
   }
 
@@ -84,28 +106,5 @@ public record DockerConfig(Path file) {
     }
     throw new IOException(
         file + ": auths." + name + ".auth: expected base64-encoded USER:PASSWORD");
-  }
-
-  /// Runs `docker-credential-NAME get`, which prints JSON or fails if it has no credentials.
-  private static Credentials fromHelper(String name, String host) throws IOException {
-    Process process =
-        new ProcessBuilder("docker-credential-" + name, "get")
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try (OutputStream question = process.getOutputStream()) {
-      question.write(host.getBytes(StandardCharsets.UTF_8));
-    }
-    byte[] answer = process.getInputStream().readAllBytes();
-    try {
-      if (process.waitFor() != 0) {
-        return Credentials.NONE;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
-    JsonNode entry = JSON.readTree(answer);
-    String user = entry.path("Username").asString("");
-    return new Credentials(user.equals(TOKEN_USER) ? "" : user, entry.path("Secret").asString(""));
   }
 }

@@ -25,7 +25,11 @@ public final class ImagePuller {
     this.image = image;
     this.client =
         new RepositoryClient(
-            Registry.parse(image.registry(), plain), image.name(), credentials, System.getenv());
+            Registry.parse(image.registry(), plain),
+            image.name(),
+            credentials,
+            Access.PULL,
+            System.getenv());
   }
 
   /// Downloads the image and verifies its digests.

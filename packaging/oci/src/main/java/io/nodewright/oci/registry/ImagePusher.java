@@ -2,6 +2,7 @@ package io.nodewright.oci.registry;
 
 import io.nodewright.oci.image.Descriptor;
 import io.nodewright.oci.image.ImageLayout;
+import io.nodewright.oci.image.ImageSet;
 import io.nodewright.oci.image.MediaTypes;
 import io.nodewright.oci.layer.LayerPacker;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class ImagePusher {
 
   /// @param name the image name, which is appended to the registry's path
   public ImagePusher(Registry registry, String name, Credentials credentials) {
-    this.client = new RepositoryClient(registry, name, credentials, System.getenv());
+    this.client = new RepositoryClient(registry, name, credentials, Access.PUSH, System.getenv());
   }
 
   /// The number of blobs uploaded, not counting those that the registry already had.
@@ -40,30 +41,24 @@ public final class ImagePusher {
     return client.manifest(tag, RepositoryClient.IMAGES).map(StoredManifest::digest);
   }
 
-  /// The digest that the tag will have after [#images] has pushed these images.
-  public static String digest(List<ImageLayout> images) throws IOException {
-    return images.size() == 1
-        ? images.getFirst().manifest().digest()
-        : LayerPacker.digest(index(images));
-  }
-
   /// Pushes the images under one tag, as an index if there are several.
   ///
   /// @return the digest that the tag points to
   public String images(List<ImageLayout> images, String tag) throws IOException {
-    for (ImageLayout image : images) {
-      blobs(image);
-      Descriptor manifest = image.manifest();
-      client.putManifest(manifest.digest(), manifest.mediaType(), content(image));
+    ImageSet set = ImageSet.of(images);
+    push(set, tag);
+    return set.digest();
+  }
+
+  /// Uploads what the registry lacks. The tag is written last, so a failed push leaves it
+  /// unchanged.
+  public void push(ImageSet images, String tag) throws IOException {
+    for (ImageSet.Member member : images.members()) {
+      blobs(member);
+      Descriptor manifest = member.manifest();
+      client.putManifest(manifest.digest(), manifest.mediaType(), member.content());
     }
-    if (images.size() == 1) {
-      ImageLayout only = images.getFirst();
-      client.putManifest(tag, only.manifest().mediaType(), content(only));
-      return only.manifest().digest();
-    }
-    byte[] index = index(images);
-    client.putManifest(tag, MediaTypes.INDEX, index);
-    return LayerPacker.digest(index);
+    client.putManifest(tag, images.mediaType(), images.content());
   }
 
   /// Pushes an SBOM as an OCI artifact that refers to the image.
@@ -86,7 +81,7 @@ public final class ImagePusher {
     manifest.put("subject", image.manifest().document());
     byte[] content = JSON.writeValueAsBytes(manifest);
     String digest = LayerPacker.digest(content);
-    if (!client.putManifest(digest, MediaTypes.MANIFEST, content)) {
+    if (!client.putReferrer(content)) {
       Map<String, Object> entry =
           new Descriptor(MediaTypes.MANIFEST, digest, content.length).document();
       entry.put("artifactType", MediaTypes.SBOM);
@@ -103,21 +98,20 @@ public final class ImagePusher {
     Optional<StoredManifest> before = client.manifest(tag, List.of(MediaTypes.INDEX));
     if (before.isPresent()) {
       for (JsonNode one : JSON.readTree(before.get().content()).path("manifests")) {
-        if (!one.path("digest").asString("").equals(digest)) {
-          entries.add(one);
+        if (one.path("digest").asString("").equals(digest)) {
+          return;
         }
+        entries.add(one);
       }
     }
     entries.add(entry);
-    client.putManifest(tag, MediaTypes.INDEX, JSON.writeValueAsBytes(indexOf(entries)));
+    client.putManifest(tag, MediaTypes.INDEX, ImageSet.index(entries));
   }
 
-  private void blobs(ImageLayout image) throws IOException {
-    List<Descriptor> all = new ArrayList<>(image.layers());
-    all.add(image.config());
-    for (Descriptor one : all) {
-      if (!client.has(one.digest())) {
-        client.upload(one.digest(), image.blob(one.digest()));
+  private void blobs(ImageSet.Member member) throws IOException {
+    for (String digest : member.blobs()) {
+      if (!client.has(digest)) {
+        client.upload(digest, member.layout().blob(digest));
         uploads++;
       }
     }
@@ -128,30 +122,5 @@ public final class ImagePusher {
       client.upload(digest, content);
       uploads++;
     }
-  }
-
-  private static byte[] content(ImageLayout image) throws IOException {
-    return Files.readAllBytes(image.blob(image.manifest().digest()));
-  }
-
-  private static byte[] index(List<ImageLayout> images) throws IOException {
-    List<Object> entries = new ArrayList<>();
-    for (ImageLayout image : images) {
-      SequencedMap<String, Object> platform = new LinkedHashMap<>();
-      platform.put("architecture", image.architecture());
-      platform.put("os", "linux");
-      Map<String, Object> entry = image.manifest().document();
-      entry.put("platform", platform);
-      entries.add(entry);
-    }
-    return JSON.writeValueAsBytes(indexOf(entries));
-  }
-
-  private static Map<String, Object> indexOf(List<Object> entries) {
-    SequencedMap<String, Object> index = new LinkedHashMap<>();
-    index.put("schemaVersion", 2);
-    index.put("mediaType", MediaTypes.INDEX);
-    index.put("manifests", entries);
-    return index;
   }
 }

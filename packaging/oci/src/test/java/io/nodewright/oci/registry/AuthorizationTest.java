@@ -87,7 +87,8 @@ class AuthorizationTest {
     String header =
         "Bearer realm=\"http://127.0.0.1:%d/token\",service=\"r.example\",scope=\"repository:a:pull\""
             .formatted(server.getAddress().getPort());
-    return new Authorization(credentials, new RegistryHttp("localhost", Map.of()))
+    return new Authorization(
+            credentials, Access.PULL, new RegistryHttp("localhost", Map.of()), new ErrorText())
         .answer(AuthChallenge.parse(header), "a");
   }
 }

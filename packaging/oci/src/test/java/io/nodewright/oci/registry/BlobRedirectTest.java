@@ -69,7 +69,11 @@ class BlobRedirectTest {
   void followed() throws IOException {
     RepositoryClient client =
         new RepositoryClient(
-            Registry.parse(address(registry), false), "base", new Credentials("a", "b"), Map.of());
+            Registry.parse(address(registry), false),
+            "base",
+            new Credentials("a", "b"),
+            Access.PULL,
+            Map.of());
     Path file = folder.resolve("blob");
     client.download(DIGEST, file);
     assertEquals("content", Files.readString(file));

@@ -65,21 +65,23 @@ class DockerConfigTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("forms")
   void found(String form, String text, String host, Credentials expected) throws IOException {
-    assertEquals(expected, config(text).credentials(host), form);
+    assertEquals(expected, config(text).credentials(host, "a"), form);
   }
 
   @Test
   @DisplayName("no file means no credentials")
   void noFile() throws IOException {
     assertEquals(
-        Credentials.NONE, new DockerConfig(folder.resolve("none")).credentials("r.example"));
+        Credentials.NONE,
+        new DockerConfig(folder.resolve("none"), Map.of()).credentials("r.example", "a"));
   }
 
   @Test
   @DisplayName("a malformed entry is reported by its key, without its value")
   void damaged() throws IOException {
     DockerConfig config = config("{\"auths\":{\"r.example\":{\"auth\":\"!secret!\"}}}");
-    IOException refused = assertThrows(IOException.class, () -> config.credentials("r.example"));
+    IOException refused =
+        assertThrows(IOException.class, () -> config.credentials("r.example", "a"));
     assertTrue(refused.toString().contains("auths.r.example.auth"), refused.toString());
     assertFalse(refused.toString().contains("secret"), refused.toString());
   }
@@ -90,13 +92,7 @@ class DockerConfigTest {
     assertFalse(new Credentials("ann", "sesame").toString().contains("sesame"));
   }
 
-  @Test
-  @DisplayName("DOCKER_CONFIG overrides the directory")
-  void elsewhere() {
-    assertEquals(Path.of("/x/config.json"), DockerConfig.of(Map.of("DOCKER_CONFIG", "/x")).file());
-  }
-
   private DockerConfig config(String text) throws IOException {
-    return new DockerConfig(Files.writeString(folder.resolve("config.json"), text));
+    return new DockerConfig(Files.writeString(folder.resolve("config.json"), text), Map.of());
   }
 }

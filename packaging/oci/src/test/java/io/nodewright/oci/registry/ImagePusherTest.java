@@ -122,7 +122,11 @@ class ImagePusherTest {
 
   private RepositoryClient client(String name) {
     return new RepositoryClient(
-        Registry.parse(registry.address() + "/team", false), name, LocalRegistry.WRITER, Map.of());
+        Registry.parse(registry.address() + "/team", false),
+        name,
+        LocalRegistry.WRITER,
+        Access.PULL,
+        Map.of());
   }
 
   private byte[] bytes(String name, String reference, String type) throws IOException {

@@ -79,6 +79,14 @@ class RegistryConnectionTest {
         ca,
         Files.createDirectories(folder.resolve("certs.d/" + registry.host())).resolve("ca.crt"));
     assertTrue(client(registry, docker).has(DIGEST));
+    for (String tool : List.of(".docker", ".config/containers")) {
+      Path home = Files.createTempDirectory(folder, "home");
+      Files.copy(
+          ca,
+          Files.createDirectories(home.resolve(tool + "/certs.d/" + registry.host()))
+              .resolve("ca.crt"));
+      assertTrue(client(registry, Map.of("HOME", home.toString())).has(DIGEST), tool);
+    }
   }
 
   @ParameterizedTest
@@ -116,12 +124,12 @@ class RegistryConnectionTest {
   @Test
   void theStandardPortIsTheSameServer() {
     assertEquals(
-        RepositoryClient.origin(URI.create("https://host/v2/")),
-        RepositoryClient.origin(URI.create("https://host:443/upload")));
+        RegistrySession.origin(URI.create("https://host/v2/")),
+        RegistrySession.origin(URI.create("https://host:443/upload")));
   }
 
   private static RepositoryClient client(Registry registry, Map<String, String> environment) {
-    return new RepositoryClient(registry, "image", Credentials.NONE, environment);
+    return new RepositoryClient(registry, "image", Credentials.NONE, Access.PUSH, environment);
   }
 
   /// @param status gives the response's status, or 0 to drop the connection
