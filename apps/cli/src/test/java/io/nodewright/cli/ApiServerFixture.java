@@ -49,6 +49,10 @@ final class ApiServerFixture implements AutoCloseable {
     }
   }
 
+  Sandbox sandbox() {
+    return sandbox;
+  }
+
   KubernetesClient client() {
     return sandbox.client();
   }

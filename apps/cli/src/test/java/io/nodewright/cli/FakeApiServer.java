@@ -32,6 +32,9 @@ final class FakeApiServer implements AutoCloseable {
       "app.kubernetes.io/name":"nodewright"}},"spec":{"template":{"spec":{"containers":[{"image":"%s"}]}}}}
       """;
 
+  /// Ends a body after which the connection breaks.
+  static final String BREAK = "<break>";
+
   private record CannedResponse(int code, String body, Duration after) {}
 
   private static final CannedResponse NOT_FOUND =
@@ -159,7 +162,10 @@ final class FakeApiServer implements AutoCloseable {
         .getOrDefault(call, List.of())
         .forEach(value -> exchange.getResponseHeaders().add("Warning", value));
     exchange.sendResponseHeaders(answer.code(), body.length);
-    exchange.getResponseBody().write(body);
+    exchange
+        .getResponseBody()
+        .write(body, 0, body.length - (answer.body().endsWith(BREAK) ? BREAK.length() : 0));
+    exchange.getResponseBody().flush();
     exchange.close();
   }
 

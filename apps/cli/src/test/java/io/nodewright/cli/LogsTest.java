@@ -2,7 +2,6 @@ package io.nodewright.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -38,20 +37,19 @@ import tools.jackson.databind.json.JsonMapper;
 /// `package logs` against a fake API server, mostly for a Job with two attempts.
 class LogsTest {
 
-  private static final String PODS = "GET /api/v1/namespaces/nodewright/pods";
-  private static final String JOBS = "GET /apis/batch/v1/namespaces/nodewright/jobs";
+  static final String PODS = "GET /api/v1/namespaces/nodewright/pods";
+  static final String JOBS = "GET /apis/batch/v1/namespaces/nodewright/jobs";
   private static final String[] LOGS = {"package", "logs", "grub", "--nodewright", "tune"};
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration TEST_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final String RUNNING = "{\"running\":{}}";
-  private static final String ENDED = "{\"terminated\":{\"exitCode\":0}}";
-  private static final String INITIALIZING = "{\"waiting\":{\"reason\":\"PodInitializing\"}}";
+  static final String RUNNING = "{\"running\":{}}";
+  static final String ENDED = "{\"terminated\":{\"exitCode\":0}}";
+  static final String INITIALIZING = "{\"waiting\":{\"reason\":\"PodInitializing\"}}";
 
-  private static final String BUSY =
-      items("{\"metadata\":%s,\"status\":{}}".formatted(meta("job")));
-  private static final String DONE =
+  static final String BUSY = items("{\"metadata\":%s,\"status\":{}}".formatted(meta("job")));
+  static final String DONE =
       items(
           "{\"metadata\":%s,\"status\":{\"conditions\":[{\"type\":\"Complete\",\"status\":\"True\"}]}}"
               .formatted(meta("job")));
@@ -197,7 +195,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("-f closes an idle log when its pod is deleted or listing pods fails")
+  @DisplayName("-f closes an idle log when its pod is deleted")
   void followEndsWhenPodIsDeleted() {
     String pod = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING);
     cluster.answersInSequence(PODS, items(pod), items());
@@ -206,10 +204,13 @@ class LogsTest {
         Duration.ofMinutes(2), log("try-a") + "?container=grub-apply&follow=true", "never\n");
     assertTimeoutPreemptively(
         TEST_TIMEOUT, () -> assertEquals(new CommandResult(0, "", ""), followed()));
+  }
 
-    cluster.answersInSequence(PODS, items(pod), "{");
-    assertTimeoutPreemptively(
-        TEST_TIMEOUT, () -> assertThrows(RuntimeException.class, this::followed));
+  @Test
+  void followFailsIfJobsMayNotBeListed() {
+    cluster.answers(PODS, TWO_ATTEMPTS);
+    cluster.refuses(JOBS, 403, "jobs is forbidden");
+    assertEquals(new CommandResult(1, "", "Error: jobs is forbidden\n"), run("-f"));
   }
 
   @Test
@@ -348,11 +349,11 @@ class LogsTest {
     cluster.answers(log(pod) + "?container=end", "");
   }
 
-  private static String log(String pod) {
+  static String log(String pod) {
     return "GET /api/v1/namespaces/nodewright/pods/" + pod + "/log";
   }
 
-  private static String items(String... items) {
+  static String items(String... items) {
     return Stream.of(items).collect(Collectors.joining(",", "{\"items\":[", "]}"));
   }
 
@@ -364,7 +365,7 @@ class LogsTest {
         .formatted(name, name);
   }
 
-  private static String pod(String name, String started, String phase, String apply, String check) {
+  static String pod(String name, String started, String phase, String apply, String check) {
     return """
     {"metadata":%s,"spec":{"nodeName":"gpu2","initContainers":[{"name":"grub-init"},
     {"name":"grub-apply"},{"name":"grub-applycheck"}],"containers":[{"name":"end"}]},

@@ -117,7 +117,17 @@ public final class ApiClient implements Lister, AutoCloseable {
     if (!answer.isSuccessful()) {
       throw errorResponse(answer.code(), body);
     }
+    // A gateway may serve its maintenance page with status 200. Only a log can start like HTML.
+    if (body.length > 0 && body[0] == '<' && !pending.what.contains("/log?")) {
+      throw notJson(pending.what);
+    }
     return body;
+  }
+
+  private ApiFailure notJson(String request) {
+    return ApiFailure.noResponse(
+        "the response from %s is not JSON; is it an API server? (%s)"
+            .formatted(address(), request));
   }
 
   /// A request in flight.
@@ -131,9 +141,7 @@ public final class ApiClient implements Lister, AutoCloseable {
     try {
       return JSON.readTree(answer);
     } catch (JacksonException e) {
-      throw ApiFailure.noResponse(
-          "the response from %s is not JSON; is it an API server? (GET %s)"
-              .formatted(address(), path));
+      throw notJson("GET " + path);
     }
   }
 
@@ -271,13 +279,6 @@ public final class ApiClient implements Lister, AutoCloseable {
         object, WarningHeaders.texts(pending.response.join().headers("Warning")));
   }
 
-  /// Streams a response line by line, until it ends or `more` returns false.
-  public void lines(String path, Predicate<String> more) {
-    ResponseLineReader feed =
-        new ResponseLineReader(Integer.MAX_VALUE, ResponseLineReader.NO_TIMEOUT);
-    read(await(startStream(path, feed), "GET " + path), feed, more);
-  }
-
   /// Streams a watch's events, and fails if the server is silent for longer than `silence`.
   void watch(String path, Duration silence, Runnable connected, Consumer<String> event) {
     ResponseLineReader feed = new ResponseLineReader(Integer.MAX_VALUE, silence);
@@ -319,13 +320,15 @@ public final class ApiClient implements Lister, AutoCloseable {
 
   private CompletableFuture<HttpResponse<AsyncBody>> startStream(
       String path, ResponseLineReader feed) {
-    return http.consumeBytes(request(path).forStreaming().build(), feed);
+    return connection
+        .transport()
+        .authenticated(() -> http.consumeBytes(request(path).forStreaming().build(), feed));
   }
 
   private void read(
       HttpResponse<AsyncBody> answer, ResponseLineReader feed, Predicate<String> more) {
     AsyncBody body = answer.body();
-    CompletableFuture<Void> done = body.done().whenComplete((_, _) -> feed.end());
+    CompletableFuture<Void> done = body.done().whenComplete((_, failure) -> feed.end(failure));
     body.consume();
     try {
       if (!answer.isSuccessful()) {
@@ -368,7 +371,8 @@ public final class ApiClient implements Lister, AutoCloseable {
   }
 
   private PendingRequest send(HttpRequest request, String what) {
-    return new PendingRequest(http.sendAsync(request, byte[].class), what);
+    return new PendingRequest(
+        connection.transport().authenticated(() -> http.sendAsync(request, byte[].class)), what);
   }
 
   private <T> T await(CompletableFuture<T> answer, String what) {
@@ -399,7 +403,7 @@ public final class ApiClient implements Lister, AutoCloseable {
     String why =
         switch (cause) {
           case java.net.ConnectException _ -> "connection refused";
-
+          case java.io.EOFException _ -> "the connection was closed";
           case java.net.UnknownHostException _ -> "no such host";
           case SSLPeerUnverifiedException _ ->
               "its certificate is for another name; check server and tls-server-name in the kubeconfig";

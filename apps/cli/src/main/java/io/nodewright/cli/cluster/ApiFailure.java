@@ -18,6 +18,12 @@ public final class ApiFailure extends Failure {
     return new ApiFailure(NO_RESPONSE, message);
   }
 
+  /// Whether the request may succeed later as it is. That includes a 401, which a server also sends
+  /// while its identity provider is down.
+  public boolean temporary() {
+    return code == NO_RESPONSE || code == 401 || code == 408 || code == 429 || code >= 500;
+  }
+
   boolean badRequest() {
     return code == 400;
   }

@@ -2,11 +2,8 @@ package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.HttpClient;
-import io.fabric8.kubernetes.client.internal.CertUtils;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -14,7 +11,6 @@ import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -50,34 +46,34 @@ final class ClientKey {
   }
 
   private static KeyManager[] managers(Config config) throws IOException, GeneralSecurityException {
-    boolean key = config.getClientKeyData() != null || config.getClientKeyFile() != null;
-    boolean certificate = config.getClientCertData() != null || config.getClientCertFile() != null;
-    return key && certificate ? read(config) : SSLUtils.keyManagers(config);
+    return isIn(config)
+        ? managers(
+            Pem.read(config.getClientCertData(), config.getClientCertFile()),
+            Pem.read(config.getClientKeyData(), config.getClientKeyFile()))
+        : SSLUtils.keyManagers(config);
   }
 
-  private static KeyManager[] read(Config config) throws IOException, GeneralSecurityException {
-    try (InputStream key =
-            CertUtils.getInputStreamFromDataOrFile(
-                config.getClientKeyData(), config.getClientKeyFile());
-        InputStream certificates =
-            CertUtils.getInputStreamFromDataOrFile(
-                config.getClientCertData(), config.getClientCertFile())) {
-      // The store exists only in memory. JKS avoids the 10,000 hash rounds of PKCS12's key
-      // derivation.
-      KeyStore store = KeyStore.getInstance("JKS");
-      store.load(null, NO_PASSWORD);
-      store.setKeyEntry(
-          "client",
-          privateKey(new InputStreamReader(key, StandardCharsets.UTF_8)),
-          NO_PASSWORD,
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(certificates)
-              .toArray(new Certificate[0]));
-      KeyManagerFactory factory =
-          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      factory.init(store, NO_PASSWORD);
-      return factory.getKeyManagers();
-    }
+  static KeyManager[] managers(byte[] certificates, byte[] key)
+      throws IOException, GeneralSecurityException {
+    // The store exists only in memory. JKS avoids the 10,000 hash rounds of PKCS12's key
+    // derivation.
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, NO_PASSWORD);
+    store.setKeyEntry(
+        "client",
+        privateKey(Reader.of(new String(key, StandardCharsets.UTF_8))),
+        NO_PASSWORD,
+        Pem.certificates(certificates).toArray(new Certificate[0]));
+    KeyManagerFactory factory =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    factory.init(store, NO_PASSWORD);
+    return factory.getKeyManagers();
+  }
+
+  /// Whether `config` has both a client certificate and its key.
+  static boolean isIn(Config config) {
+    return (config.getClientKeyData() != null || config.getClientKeyFile() != null)
+        && (config.getClientCertData() != null || config.getClientCertFile() != null);
   }
 
   /// Reads the first private key in the PEM text. An EC key file may have curve parameters first.

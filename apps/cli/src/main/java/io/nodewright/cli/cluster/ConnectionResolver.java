@@ -138,7 +138,8 @@ final class ConnectionResolver {
         config,
         chosen.context(),
         server.toString(),
-        new Transport(proxy, cluster.getTlsServerName(), chosen.user().value()));
+        new Transport(
+            proxy, cluster.getTlsServerName(), chosen.user().value(), exec(config, chosen)));
   }
 
   private static void authenticate(
@@ -152,13 +153,11 @@ final class ConnectionResolver {
     config.setPassword(user.getPassword());
     // Always set a token provider, or fabric8 would load the default kubeconfig to refresh tokens.
     config.setOauthTokenProvider(() -> token(chosen.user()));
-    if (!token(chosen.user()).isEmpty()) {
+    if (!token(chosen.user()).isEmpty() || user.getExec() != null) {
       return;
     }
     AuthProviderConfig provider = user.getAuthProvider();
-    if (user.getExec() != null) {
-      plugin(config, chosen);
-    } else if (provider != null && "oidc".equals(provider.getName())) {
+    if (provider != null && "oidc".equals(provider.getName())) {
       config.setOauthTokenProvider(new OidcTokens(chosen.user(), env));
     } else if (provider != null) {
       config.setOauthTokenProvider(() -> provider.getConfig().getOrDefault("access-token", ""));
@@ -175,20 +174,18 @@ final class ConnectionResolver {
         .orElse(null);
   }
 
-  private static void plugin(Config config, Kubeconfig.SelectedContext chosen) {
-    CredentialPlugin plugin =
-        new CredentialPlugin(
-            chosen.user().name(),
-            chosen.user().value().getExec(),
-            chosen.user().file(),
-            chosen.cluster().value());
-    CredentialPlugin.Credentials first = plugin.credentials();
-    if (first.token().isEmpty()) {
-      config.setClientCertData(first.certificate());
-      config.setClientKeyData(first.key());
-    } else {
-      config.setOauthTokenProvider(plugin);
+  /// As in kubectl, a token, a password or a client certificate replaces the credential plugin.
+  private static @Nullable ExecAuthentication exec(
+      Config config, Kubeconfig.SelectedContext chosen) {
+    AuthInfo user = chosen.user().value();
+    if (user.getExec() == null
+        || user.getUsername() != null
+        || ClientKey.isIn(config)
+        || !token(chosen.user()).isEmpty()) {
+      return null;
     }
+    return new ExecAuthentication(
+        new CredentialPlugin(chosen), chosen.cluster().value().getTlsServerName());
   }
 
   /// The user's bearer token. As in kubectl, a readable `tokenFile` takes precedence over `token`,

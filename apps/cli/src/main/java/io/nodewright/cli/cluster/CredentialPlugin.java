@@ -2,22 +2,21 @@ package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.ExecConfig;
-import io.fabric8.kubernetes.client.OAuthTokenProvider;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -28,54 +27,52 @@ import tools.jackson.databind.node.ObjectNode;
 /// in `KUBERNETES_EXEC_INFO`, and with stderr passed through to the user. fabric8's own
 /// implementation mistakes a warning on stderr for the response, and then continues without
 /// credentials.
-final class CredentialPlugin implements OAuthTokenProvider {
+final class CredentialPlugin {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /// A token is renewed this long before it expires.
-  private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
-
-  private final String user;
+  private final Kubeconfig.SelectedContext context;
   private final ExecConfig exec;
-  private final Path kubeconfig;
   private final Cluster cluster;
-  private @Nullable Credentials last;
 
-  /// @param kubeconfig the file that names the plugin; relative paths start at its directory
-  CredentialPlugin(String user, ExecConfig exec, File kubeconfig, Cluster cluster) {
-    this.user = user;
-    this.exec = exec;
-    this.kubeconfig = kubeconfig.getAbsoluteFile().toPath();
-    this.cluster = cluster;
+  CredentialPlugin(Kubeconfig.SelectedContext context) {
+    this.context = context;
+    this.exec = context.user().value().getExec();
+    this.cluster = context.cluster().value();
   }
 
-  /// The plugin's response: either a token, or a certificate and its key in PEM. Unused parts are
-  /// empty.
-  record Credentials(String token, String certificate, String key, Instant expiry) {}
+  /// The plugin's response: a token, a client certificate, or both. An unused part is empty.
+  record Credentials(String token, List<KeyManager> keys, Instant expiry) {}
 
-  /// Returns the cached credentials, or runs the plugin if they are missing or about to expire.
-  ///
-  /// @throws Failure if the plugin fails
-  synchronized Credentials credentials() {
-    Credentials known = last;
-    if (known == null || Instant.now().isAfter(known.expiry().minus(EXPIRY_MARGIN))) {
-      known = read(runPlugin());
-      last = known;
+  /// @throws Failure if the plugin fails or its response is unusable
+  Credentials run() {
+    if (exec.getCommand() == null || exec.getApiVersion() == null) {
+      throw KubeconfigFile.unusable(
+          context.user().file(),
+          "user \"%s\" needs exec.command and exec.apiVersion".formatted(context.user().name()));
     }
-    return known;
+    return read(runPlugin());
   }
 
-  @Override
-  public String getToken() {
-    return credentials().token();
+  private boolean interactive() {
+    boolean interactive = !"Never".equals(exec.getInteractiveMode()) && stdinIsTerminal();
+    if (!interactive && "Always".equals(exec.getInteractiveMode())) {
+      throw failed("has interactiveMode Always, but standard input is not a terminal");
+    }
+    return interactive;
   }
 
   private String runPlugin() {
     ProcessBuilder builder = new ProcessBuilder(command());
-    Optional.ofNullable(exec.getEnv())
-        .orElse(List.of())
-        .forEach(each -> builder.environment().put(each.getName(), each.getValue()));
-    boolean interactive = hasTerminal() && !"Never".equals(exec.getInteractiveMode());
+    for (var variable : Optional.ofNullable(exec.getEnv()).orElse(List.of())) {
+      if (variable.getName() == null || !variable.getName().matches("[^=]+")) {
+        throw failed("has an env entry without a valid name in " + context.user().file());
+      }
+      builder
+          .environment()
+          .put(variable.getName(), Objects.requireNonNullElse(variable.getValue(), ""));
+    }
+    boolean interactive = interactive();
     builder
         .environment()
         .put("KUBERNETES_EXEC_INFO", JSON.writeValueAsString(execInfo(interactive)));
@@ -107,9 +104,18 @@ final class CredentialPlugin implements OAuthTokenProvider {
     List<String> command = new ArrayList<>();
     command.add(
         program.contains(File.separator)
-            ? kubeconfig.resolveSibling(program).normalize().toString()
+            ? context
+                .user()
+                .file()
+                .getAbsoluteFile()
+                .toPath()
+                .resolveSibling(program)
+                .normalize()
+                .toString()
             : program);
-    command.addAll(Optional.ofNullable(exec.getArgs()).orElse(List.of()));
+    Optional.ofNullable(exec.getArgs())
+        .orElse(List.of())
+        .forEach(each -> command.add(Objects.requireNonNullElse(each, "")));
     return command;
   }
 
@@ -128,6 +134,11 @@ final class CredentialPlugin implements OAuthTokenProvider {
       if (Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify())) {
         about.put("insecure-skip-tls-verify", true);
       }
+      if (Boolean.TRUE.equals(cluster.getDisableCompression())) {
+        about.put("disable-compression", true);
+      }
+      about.set(
+          "config", context.execConfig().isMissingNode() ? JSON.nullNode() : context.execConfig());
     }
     return execInfo;
   }
@@ -139,14 +150,13 @@ final class CredentialPlugin implements OAuthTokenProvider {
   }
 
   private @Nullable String caData() {
-    String file = cluster.getCertificateAuthority();
-    if (cluster.getCertificateAuthorityData() != null || file == null || file.isEmpty()) {
-      return cluster.getCertificateAuthorityData();
-    }
+    String file = context.cluster().resolve(cluster.getCertificateAuthority());
+    String data = cluster.getCertificateAuthorityData();
     try {
-      return Base64.getEncoder()
-          .encodeToString(Files.readAllBytes(kubeconfig.resolveSibling(file)));
-    } catch (IOException e) {
+      return data == null && file == null
+          ? null
+          : Base64.getEncoder().encodeToString(Pem.read(data, file));
+    } catch (IOException | IllegalArgumentException e) {
       return null; // the connection reads this file too, and reports the error
     }
   }
@@ -167,15 +177,31 @@ final class CredentialPlugin implements OAuthTokenProvider {
     JsonNode status = read.path("status");
     Credentials credentials =
         new Credentials(
-            status.path("token").stringValue(""),
-            status.path("clientCertificateData").stringValue(""),
-            status.path("clientKeyData").stringValue(""),
+            status.path("token").stringValue("").strip(),
+            keys(status),
             parseExpiry(status.path("expirationTimestamp").stringValue("")));
-    if (credentials.token().isEmpty()
-        && (credentials.certificate().isEmpty() || credentials.key().isEmpty())) {
+    if (credentials.token().isEmpty() && credentials.keys().isEmpty()) {
       throw failed("returned neither a token nor a certificate and its key");
     }
+    if (!credentials.token().matches("\\p{Print}*")) {
+      throw failed("returned a token with a line break or another unprintable character");
+    }
     return credentials;
+  }
+
+  private List<KeyManager> keys(JsonNode status) {
+    String certificate = status.path("clientCertificateData").stringValue("");
+    String key = status.path("clientKeyData").stringValue("");
+    if (certificate.isEmpty() != key.isEmpty()) {
+      throw failed("returned only one of clientCertificateData and clientKeyData");
+    }
+    try {
+      return key.isEmpty()
+          ? List.of()
+          : List.of(ClientKey.managers(Pem.read(certificate, null), Pem.read(key, null)));
+    } catch (IOException | GeneralSecurityException | RuntimeException e) {
+      throw failed("returned an unusable certificate or key: " + ConnectionResolver.firstLine(e));
+    }
   }
 
   private static Instant parseExpiry(String text) {
@@ -188,7 +214,8 @@ final class CredentialPlugin implements OAuthTokenProvider {
 
   private Failure failed(String how) {
     return new Failure(
-        "user \"%s\": credential plugin \"%s\" %s".formatted(user, exec.getCommand(), how));
+        "user \"%s\": credential plugin \"%s\" %s"
+            .formatted(context.user().name(), exec.getCommand(), how));
   }
 
   private String hint() {
@@ -196,7 +223,14 @@ final class CredentialPlugin implements OAuthTokenProvider {
     return hint == null || hint.isBlank() ? "" : "; " + hint.strip().replaceAll("\\s*\n\\s*", " ");
   }
 
-  private static boolean hasTerminal() {
-    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+  /// Asks the shell, because `System.console()` also requires stdout to be a terminal.
+  private static boolean stdinIsTerminal() {
+    ProcessBuilder test = new ProcessBuilder("/bin/sh", "-c", "test -t 0");
+    try {
+      return test.redirectInput(ProcessBuilder.Redirect.INHERIT).start().onExit().join().exitValue()
+          == 0;
+    } catch (IOException _) {
+      return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
   }
 }

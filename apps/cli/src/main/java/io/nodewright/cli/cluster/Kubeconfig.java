@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,7 +29,10 @@ record Kubeconfig(List<KubeconfigFile> files) {
     }
   }
 
-  record SelectedContext(String context, Entry<Cluster> cluster, Entry<AuthInfo> user) {}
+  /// @param execConfig the cluster's extension for credential plugins; a missing node if it has
+  ///   none
+  record SelectedContext(
+      String context, Entry<Cluster> cluster, Entry<AuthInfo> user, JsonNode execConfig) {}
 
   /// @throws Failure if an entry is missing or malformed
   SelectedContext choose(KubeconfigOverrides target) {
@@ -45,7 +49,18 @@ record Kubeconfig(List<KubeconfigFile> files) {
     if (cluster.value().path("server").asString("").isEmpty()) {
       throw new Failure("cluster \"%s\" has no server in %s".formatted(cluster.name(), shown()));
     }
-    return new SelectedContext(name, typed(cluster, Cluster.class), typed(user, AuthInfo.class));
+    JsonNode execConfig = execConfig(cluster.value());
+    return new SelectedContext(
+        name, typed(cluster, Cluster.class), typed(user, AuthInfo.class), execConfig);
+  }
+
+  private static JsonNode execConfig(ObjectNode cluster) {
+    for (JsonNode each : cluster.path("extensions")) {
+      if (each.path("name").stringValue("").equals("client.authentication.k8s.io/exec")) {
+        return each.path("extension");
+      }
+    }
+    return JSON.missingNode();
   }
 
   private String current() {
@@ -59,7 +74,15 @@ record Kubeconfig(List<KubeconfigFile> files) {
   private Entry<ObjectNode> referenced(
       String kind, Entry<ObjectNode> context, KubeconfigOverrides target) {
     String flag = target.flag(kind);
-    return require(kind, flag.isEmpty() ? context.value().path(kind).stringValue("") : flag);
+    String name = flag.isEmpty() ? context.value().path(kind).stringValue("") : flag;
+    // As in kubectl, the context's user need not exist if flags supply the credentials.
+    boolean optional =
+        kind.equals("user")
+            && flag.isEmpty()
+            && !(target.flag("token") + target.flag("client-key")).isEmpty();
+    return require(
+        kind,
+        optional && files.stream().allMatch(file -> file.entry(kind, name).isEmpty()) ? "" : name);
   }
 
   private Entry<ObjectNode> require(String kind, String name) {

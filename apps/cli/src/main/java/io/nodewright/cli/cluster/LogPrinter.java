@@ -5,7 +5,6 @@ import io.nodewright.cli.cluster.PackagePods.StepContainer;
 import io.nodewright.cli.console.Console;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /// Prints container logs, either one after another or interleaved as they are written.
@@ -21,44 +19,16 @@ public final class LogPrinter {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  /// For how many polls a deleted pod's log stays open, so that its last lines can arrive.
-  private static final int GRACE_POLLS = 4;
-
   private final ApiClient api;
   private final Console console;
   private final int tail;
-  private volatile boolean incomplete;
+  private boolean incomplete;
 
   /// @param tail the number of lines to show per container; -1 for all
   public LogPrinter(ApiClient api, Console console, int tail) {
     this.api = api;
     this.console = console;
     this.tail = tail;
-  }
-
-  private record ContainerLog(PackagePod pod, StepContainer container) {
-    /// Identifies the log. Includes the restart count, because each restart begins a new log.
-    String key() {
-      return pod.uid() + "/" + container.name() + "/" + container.restarts();
-    }
-  }
-
-  /// A log that is being followed on its own thread.
-  private static final class FollowedLog {
-    private final ContainerLog stream;
-    private final Future<?> reading;
-    private int pollsWithoutPod;
-
-    private FollowedLog(ContainerLog stream, Future<?> reading) {
-      this.stream = stream;
-      this.reading = reading;
-    }
-
-    /// Whether the log is still open although its pod has been gone for several polls.
-    private boolean orphaned(Set<String> pods) {
-      pollsWithoutPod = pods.contains(stream.pod().uid()) ? 0 : pollsWithoutPod + 1;
-      return pollsWithoutPod > GRACE_POLLS && !reading.isDone();
-    }
   }
 
   /// Whether a log could not be read.
@@ -71,15 +41,13 @@ public final class LogPrinter {
     reportProblems(pods, new HashSet<>());
     for (ContainerLog stream : streams) {
       if (streams.size() > 1) {
-        console.result(
-            "==> %s/%s [%s] <=="
-                .formatted(stream.pod().node(), stream.pod().name(), stream.container().name()));
+        console.result("==> " + stream.title() + " <==");
       }
       try {
-        api.text(path(stream, ""), line -> show("", line));
+        api.text(stream.path(tail), line -> show("", line));
       } catch (ApiFailure e) {
         incomplete = true;
-        warnUnreadable(stream, e);
+        console.warning(stream.title() + ": " + e.line()); // its pod may just have been deleted
       }
     }
   }
@@ -88,26 +56,33 @@ public final class LogPrinter {
   public void follow(PackagePods pods, PackagePods.Query wanted) {
     Map<String, FollowedLog> known = new HashMap<>();
     Set<String> reported = new HashSet<>();
+    Outage outage = new Outage(console);
+    boolean polled = false;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
-        while (true) {
-          boolean unfinished = pods.running(wanted); // before listing pods, so a last pod is seen
-          List<PackagePod> found = pods.find(wanted);
-          boolean prefixed = shown(found) > 1;
-          reportProblems(found, reported);
-          for (ContainerLog stream : startedLogs(found)) {
-            known.computeIfAbsent(
-                stream.key(),
-                _ -> new FollowedLog(stream, threads.submit(() -> follow(stream, prefixed))));
+        while (console.stdoutOpen()) {
+          try {
+            boolean unfinished = pods.running(wanted); // before listing pods, so a last pod is seen
+            List<PackagePod> found = pods.find(wanted);
+            polled = true;
+            if (outage.ongoing()) {
+              known.values().forEach(FollowedLog::afterOutage);
+            }
+            outage.succeeded();
+            reportProblems(found, reported);
+            poll(known, found, unfinished, threads);
+            if (!unfinished && known.values().stream().allMatch(FollowedLog::finished)) {
+              break;
+            }
+          } catch (ApiFailure e) {
+            if (!polled && !e.temporary()) {
+              throw e;
+            }
+            outage.failed(e);
           }
-          cancelOrphaned(known.values(), found);
-          boolean ended =
-              !unfinished && known.values().stream().allMatch(each -> each.reading.isDone());
-          if (ended || !console.stdoutOpen()) {
-            return;
-          }
-          Thread.sleep(POLL_INTERVAL);
+          Thread.sleep(outage.delay(POLL_INTERVAL));
         }
+        incomplete = known.values().stream().anyMatch(FollowedLog::incomplete);
       } finally {
         threads.shutdownNow(); // otherwise close() would wait for idle logs
       }
@@ -116,27 +91,24 @@ public final class LogPrinter {
     }
   }
 
-  /// Stops following deleted pods: the log stream of a pod on a lost node never ends by itself.
-  private static void cancelOrphaned(Collection<FollowedLog> known, List<PackagePod> found) {
-    Set<String> pods = found.stream().map(PackagePod::uid).collect(Collectors.toSet());
-    for (FollowedLog each : known) {
-      if (each.orphaned(pods)) {
-        each.reading.cancel(true);
-      }
+  private void poll(
+      Map<String, FollowedLog> known,
+      List<PackagePod> found,
+      boolean unfinished,
+      ExecutorService threads) {
+    Map<String, FollowedLog> unlisted = new HashMap<>(known);
+    boolean prefixed = shown(found) > 1;
+    for (ContainerLog log : startedLogs(found)) {
+      String prefix =
+          prefixed ? "[%s/%s] ".formatted(log.pod().node(), log.container().name()) : "";
+      known
+          .computeIfAbsent(
+              log.key(), _ -> new FollowedLog(api, console, log, tail, line -> show(prefix, line)))
+          .poll(log, unfinished, threads);
+      unlisted.remove(log.key());
     }
-  }
-
-  private void follow(ContainerLog stream, boolean prefixed) {
-    String prefix =
-        prefixed ? "[%s/%s] ".formatted(stream.pod().node(), stream.container().name()) : "";
-    try {
-      api.followLines(path(stream, "&follow=true"), line -> show(prefix, line));
-    } catch (ApiFailure e) {
-      if (!e.notFound()) {
-        incomplete = true;
-      }
-      warnUnreadable(stream, e);
-    }
+    Set<String> podUids = found.stream().map(PackagePod::uid).collect(Collectors.toSet());
+    unlisted.values().forEach(each -> each.unlisted(podUids));
   }
 
   private static List<ContainerLog> startedLogs(List<PackagePod> pods) {
@@ -169,24 +141,6 @@ public final class LogPrinter {
         }
       }
     }
-  }
-
-  /// An unreadable log is only a warning, because its pod may just have been deleted.
-  private void warnUnreadable(ContainerLog stream, ApiFailure e) {
-    console.warning(
-        "%s/%s [%s]: %s"
-            .formatted(
-                stream.pod().node(), stream.pod().name(), stream.container().name(), e.line()));
-  }
-
-  private String path(ContainerLog stream, String more) {
-    return "/api/v1/namespaces/%s/pods/%s/log?container=%s%s%s"
-        .formatted(
-            stream.pod().namespace(),
-            stream.pod().name(),
-            ApiClient.encoded(stream.container().name()),
-            tail < 0 ? "" : "&tailLines=" + tail,
-            more);
   }
 
   private boolean show(String prefix, String line) {

@@ -81,7 +81,7 @@ final class OidcTokens implements OAuthTokenProvider {
       URI proxy =
           ConnectionResolver.proxy(URI.create(setting("idp-issuer-url")), "", env).orElse(null);
       OpenIDConnectionUtils.resolveOIDCTokenFromAuthConfig(
-              config, request, new Transport(proxy, null, new AuthInfo()).newBuilder())
+              config, request, new Transport(proxy, null, new AuthInfo(), null).newBuilder())
           .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
           .join();
     } catch (IOException | RuntimeException e) {

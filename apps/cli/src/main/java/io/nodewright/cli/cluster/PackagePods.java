@@ -66,7 +66,7 @@ public final class PackagePods {
   /// @param problem a problem that no printed log reveals, such as `has not started:
   ///   ImagePullBackOff`; empty if there is none
   public record StepContainer(
-      String name, boolean started, boolean shown, int restarts, String problem) {}
+      String name, boolean started, boolean running, boolean shown, int restarts, String problem) {}
 
   /// The matching pods, sorted by node and then by start time.
   public List<PackagePod> find(Query wanted) {
@@ -237,12 +237,13 @@ public final class PackagePods {
         return new StepContainer(
             name,
             begun,
+            state.has("running"),
             shown,
             status.path("restartCount").intValue(0),
             begun ? (shown ? "" : failed(state)) : notStarted(state, first));
       }
     }
-    return new StepContainer(name, false, shown, 0, "");
+    return new StepContainer(name, false, false, shown, 0, "");
   }
 
   /// Why a container has not started; empty if it is just waiting for an earlier container.

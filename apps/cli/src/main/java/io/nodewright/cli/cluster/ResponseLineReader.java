@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Splits a streamed response into lines and queues them for the reading thread. The HTTP client's
 /// own thread must not process lines: while that thread is blocked, no other response on the
@@ -58,8 +59,10 @@ final class ResponseLineReader implements AsyncBody.Consumer<List<ByteBuffer>> {
   }
 
   /// Marks the end of the response, after queueing any unterminated last line.
-  void end() {
-    if (partialLine.size() > 0) {
+  ///
+  /// @param failure if not null, that line was cut off and is dropped
+  void end(@Nullable Throwable failure) {
+    if (failure == null && partialLine.size() > 0) {
       line();
     }
     queue.add(new End());

@@ -1,14 +1,11 @@
 package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.internal.CertUtils;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.IOException;
-import java.io.InputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -30,11 +27,9 @@ final class ServerTrust {
       throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
-    try (InputStream text =
-        CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(text)) {
-        store.setCertificateEntry("authority-" + store.size(), each);
-      }
+    for (Certificate each :
+        Pem.certificates(Pem.read(config.getCaCertData(), config.getCaCertFile()))) {
+      store.setCertificateEntry("authority-" + store.size(), each);
     }
     if (store.size() == 0) {
       throw new IOException("the certificate authority is not a certificate in PEM");

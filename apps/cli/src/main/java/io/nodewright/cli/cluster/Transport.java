@@ -2,12 +2,14 @@ package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
+import io.nodewright.cli.console.Failure;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
+import java.util.function.Supplier;
 import okhttp3.Headers;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -20,11 +22,31 @@ final class Transport extends OkHttpClientFactory {
   private final @Nullable URI proxy;
   private final @Nullable String serverName;
   private final AuthInfo user;
+  private final @Nullable ExecAuthentication exec;
 
-  Transport(@Nullable URI proxy, @Nullable String serverName, AuthInfo user) {
+  Transport(
+      @Nullable URI proxy,
+      @Nullable String serverName,
+      AuthInfo user,
+      @Nullable ExecAuthentication exec) {
     this.proxy = proxy;
     this.serverName = serverName;
     this.user = user;
+    this.exec = exec;
+  }
+
+  /// Starts a request with current credentials.
+  ///
+  /// @throws ApiFailure if they cannot be renewed, so that a long command tries again
+  <T> T authenticated(Supplier<T> request) {
+    try {
+      if (exec != null) {
+        exec.renewIfDue();
+      }
+      return request.get();
+    } catch (Failure e) {
+      throw ApiFailure.noResponse(e.line());
+    }
   }
 
   /// A prefix for error messages that names the proxy, without its password; empty if no proxy.
@@ -37,6 +59,9 @@ final class Transport extends OkHttpClientFactory {
   @Override
   protected void additionalConfig(OkHttpClient.Builder builder) {
     builder.addInterceptor(chain -> chain.proceed(impersonate(chain.request())));
+    if (exec != null) {
+      builder.addInterceptor(exec);
+    }
     if (proxy == null) {
       builder.proxy(Proxy.NO_PROXY);
     } else {

@@ -3,6 +3,7 @@ package io.nodewright.cli.command;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.Outage;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
@@ -44,6 +45,7 @@ final class WaitCommand implements Callable<Integer> {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final Session session;
+  private String lastProgress = "";
 
   @Option(
       names = "--for",
@@ -90,39 +92,60 @@ final class WaitCommand implements Callable<Integer> {
 
   void await(String name, Status status, Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
-    String lastProgress = "";
     TimeLeftPrinter timeLeft = new TimeLeftPrinter(session, name);
+    Outage outage = new Outage(session.console());
+    NodeWrightView now = null;
     while (true) {
-      NodeWrightView now = session.nodeWrights().get(name);
-      if (status == Status.COMPLETE) {
-        failIfRolledBack(now);
-      }
-      if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
-        return;
-      }
-      if (lastProgress.isEmpty()) {
-        requireNodes(now);
-      }
-      if (status == Status.COMPLETE) {
-        failIfStopped(now);
-        failIfPreflightsFail(now);
-      }
-      String progress = progress(now);
-      if (!progress.equals(lastProgress)) {
-        session.console().info(progress);
-        lastProgress = progress;
-      }
-      boolean expired = !limit.isZero() && System.nanoTime() - end > 0;
-      if (status == Status.COMPLETE && nodes.isEmpty()) {
-        timeLeft.update();
+      boolean expired;
+      String details;
+      try {
+        now = session.nodeWrights().get(name);
+        boolean done = check(now, status);
+        outage.succeeded();
+        if (done) {
+          return;
+        }
+        expired = !limit.isZero() && System.nanoTime() - end > 0;
+        if (status == Status.COMPLETE && nodes.isEmpty()) {
+          timeLeft.update();
+        }
+        details = "for details, run kubectl nodewright explain " + name + heldNodes(now);
+      } catch (ApiFailure e) {
+        if (now == null) {
+          throw e; // more likely a wrong kubeconfig than an outage
+        }
+        expired = !limit.isZero() && System.nanoTime() - end > 0;
+        outage.failed(e);
+        details = "the current status is unknown: " + e.line();
       }
       if (expired) {
-        throw new Failure(
-            "timed out after %s; for details, run kubectl nodewright explain %s%s"
-                .formatted(timeout.text(), name, heldNodes(now)));
+        throw new Failure("timed out after %s; %s".formatted(timeout.text(), details));
       }
-      pause();
+      pause(outage.delay(POLL_INTERVAL));
     }
+  }
+
+  /// Whether the wait is over. If not, prints any progress, or fails if waiting cannot help.
+  private boolean check(NodeWrightView now, Status status) {
+    if (status == Status.COMPLETE) {
+      failIfRolledBack(now);
+    }
+    if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
+      return true;
+    }
+    if (lastProgress.isEmpty()) {
+      requireNodes(now);
+    }
+    if (status == Status.COMPLETE) {
+      failIfStopped(now);
+      failIfPreflightsFail(now);
+    }
+    String progress = progress(now);
+    if (!progress.equals(lastProgress)) {
+      session.console().info(progress);
+      lastProgress = progress;
+    }
+    return false;
   }
 
   private static String progress(NodeWrightView now) {
@@ -233,7 +256,10 @@ final class WaitCommand implements Callable<Integer> {
           .allMatch(
               node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
     } catch (ApiFailure e) {
-      session.console().detail(e.line()); // the nodes cannot be read, so trust the status
+      if (e.temporary()) {
+        throw e;
+      }
+      session.console().detail(e.line()); // the user may not read nodes, so trust the status
       return true;
     }
   }
@@ -256,9 +282,9 @@ final class WaitCommand implements Callable<Integer> {
         .equals(Optional.of(wanted));
   }
 
-  private static void pause() {
+  private static void pause(Duration delay) {
     try {
-      Thread.sleep(POLL_INTERVAL);
+      Thread.sleep(delay);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted");

@@ -3,6 +3,7 @@ package io.nodewright.cli.command;
 import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.cluster.NodeWatch;
+import io.nodewright.cli.cluster.Outage;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Table;
 import io.nodewright.cli.console.UsageFailure;
@@ -43,7 +44,7 @@ final class WatchFlag {
     }
     session.console().flush();
     Set<List<String>> shown = new HashSet<>(first.rows());
-    new NodeWatch(session.api(), nodes)
+    new NodeWatch(session.api(), nodes, new Outage(session.console()))
         .follow(
             now -> {
               Table next = table.apply(now);

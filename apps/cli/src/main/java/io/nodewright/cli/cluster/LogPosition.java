@@ -1,0 +1,62 @@
+package io.nodewright.cli.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Remembers the last printed lines of a log, to find the place again after a broken connection. A
+/// line count is not enough: `--tail` and log rotation both move the first line.
+final class LogPosition {
+  private static final int REMEMBERED_LINES = 50;
+
+  private final List<Integer> recent = new ArrayList<>();
+  private long printed;
+
+  void advance(String line) {
+    remember(recent, line);
+    printed++;
+  }
+
+  boolean atStart() {
+    return printed == 0;
+  }
+
+  /// The number of lines to skip; zero if the printed lines are gone. Of several possible places it
+  /// takes the first, so lines may repeat rather than go missing.
+  ///
+  /// @param log passes the log's lines to its argument, until that returns false
+  long find(Consumer<Predicate<String>> log) {
+    Search search = new Search();
+    log.accept(search::next);
+    printed = search.match;
+    if (atStart()) {
+      recent.clear();
+    }
+    return printed;
+  }
+
+  private final class Search {
+    private final List<Integer> window = new ArrayList<>();
+    private long lines;
+    private long match;
+
+    boolean next(String line) {
+      remember(window, line);
+      lines++;
+      // A match before line `printed` is right only if the log was rotated, so keep looking.
+      if (window.subList(Math.max(0, window.size() - recent.size()), window.size()).equals(recent)
+          && (match == 0 || lines >= printed)) {
+        match = lines;
+      }
+      return match < printed;
+    }
+  }
+
+  private static void remember(List<Integer> hashes, String line) {
+    hashes.add(line.hashCode());
+    if (hashes.size() > REMEMBERED_LINES) {
+      hashes.removeFirst();
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.nodewright.cli;
+
+import static io.nodewright.cli.LogsTest.BUSY;
+import static io.nodewright.cli.LogsTest.DONE;
+import static io.nodewright.cli.LogsTest.ENDED;
+import static io.nodewright.cli.LogsTest.INITIALIZING;
+import static io.nodewright.cli.LogsTest.JOBS;
+import static io.nodewright.cli.LogsTest.PODS;
+import static io.nodewright.cli.LogsTest.RUNNING;
+import static io.nodewright.cli.LogsTest.items;
+import static io.nodewright.cli.LogsTest.log;
+import static io.nodewright.cli.LogsTest.pod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Long-running commands while the API server fails.
+@Tag("extended")
+class OutageTest {
+  private static final String NODEWRIGHTS = "GET /apis/nodewright.nvidia.com/v1alpha1/nodewrights";
+  private static final String TUNE = NODEWRIGHTS + "/tune";
+  private static final String NODES = "GET /api/v1/nodes";
+  private static final String FOLLOW = "package logs grub --nodewright tune -f";
+
+  private final FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
+
+  OutageTest() {
+    cluster.operator("nodewright", "x/o:v0.21.0");
+    cluster.answers(NODEWRIGHTS, items());
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void waitFailsIfItsFirstReadDoes() {
+    cluster.refuses(TUNE, 503, "down");
+    assertEquals(new CommandResult(1, "", "Error: down\n"), cluster.run("wait", "tune"));
+  }
+
+  @Test
+  void waitContinues() {
+    cluster.answersInSequence(
+        TUNE, status("waiting"), "{" + FakeApiServer.BREAK, "<html>", status("paused"));
+    CommandResult result = cluster.run("wait", "tune", "--for=paused");
+    assertEquals(0, result.code(), result::err);
+    assertTrue(result.err().matches("(?s).*stale since.*reconnected.*"), result::err);
+  }
+
+  @Test
+  void waitDoesNotSucceedWhileTheNodesAreUnavailable() {
+    cluster.answers(TUNE, status("complete"));
+    cluster.refuses(NODES, 503, "down");
+    CommandResult result = cluster.run("wait", "tune", "--timeout=1ms");
+    assertEquals(1, result.code());
+    assertTrue(
+        result.err().endsWith("timed out after 1ms; the current status is unknown: down\n"),
+        result::err);
+  }
+
+  @Test
+  void watchListsAgainAfterABrokenEvent() {
+    cluster.answersInSequence(
+        NODES,
+        node("before"),
+        "{\"ty" + FakeApiServer.BREAK,
+        node("after"),
+        "{\"type\":\"BOOKMARK\"}\n");
+    try (BackgroundCommand watch = start("node status --watch")) {
+      watch.awaitText("stale since");
+      watch.awaitText("\nafter");
+    }
+  }
+
+  @Test
+  void aBrokenLogResumesAfterItsLastWholeLine() {
+    step(ENDED, DONE);
+    cluster.answersInSequence(log("a"), "2\nthr" + FakeApiServer.BREAK, "1\n2\nthree\n");
+    try (BackgroundCommand logs = start(FOLLOW + " --tail=1")) {
+      logs.awaitText("stale");
+      assertLog("2\nthree\n", logs.awaitExit());
+    }
+  }
+
+  @Test
+  void aLogThatEndedWithTheServerResumes() {
+    step(RUNNING, BUSY);
+    cluster.answers(log("a"), "1\n");
+    try (BackgroundCommand logs = start(FOLLOW)) {
+      logs.awaitText("] 1");
+      cluster.refuses(JOBS, 403, "RBAC is not loaded");
+      logs.awaitText("stale since");
+      cluster.answers(log("a"), "1\n2\n");
+      step(ENDED, DONE);
+      assertLog("1\n2\n", logs.awaitExit());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aLogThatEndedWhileItsContainerRunsResumes() {
+    step(RUNNING, BUSY);
+    cluster.answersInSequence(log("a"), "1\n", "1\n2\n");
+    try (BackgroundCommand logs = start(FOLLOW)) {
+      logs.awaitText("] 2");
+      step(ENDED, DONE);
+      assertLog("1\n2\n", logs.awaitExit());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void theLogOfALostNodeFailsOnceTheJobsHaveFinished() {
+    step(ENDED, DONE);
+    cluster.refuses(log("a"), 500, "no route to host");
+    try (BackgroundCommand logs = start(FOLLOW)) {
+      logs.awaitText("no route to host");
+      assertEquals(1, logs.awaitExit().code());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @ExtendWith(ApiServerFixture.SharedResolver.class)
+  void waitAndWatchOutlastARealRestart(ApiServerFixture real) throws IOException {
+    Map<String, String> state = Map.of("nodeState_kernel-tune", ApiServerFixture.STATE);
+    real.clean().node("gpu1", state);
+    try (var wait = new BackgroundCommand(real.environment(), "wait kernel-tune --for=paused");
+        var watch = new BackgroundCommand(real.environment(), "node status --watch")) {
+      wait.awaitText("nodes complete");
+      watch.awaitText("gpu1");
+      real.node("gpu2", state);
+      watch.awaitText("gpu2");
+      real.sandbox().stopApiServer();
+      try {
+        wait.awaitText("stale since");
+        watch.awaitText("stale since");
+      } finally {
+        real.sandbox().startApiServer();
+      }
+      real.node("gpu3", state);
+      watch.awaitText("gpu3");
+      real.client()
+          .resource(real.tune())
+          .subresource("status")
+          .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":{\"status\":\"paused\"}}");
+      CommandResult result = wait.awaitExit();
+      assertEquals(0, result.code(), result::err);
+    }
+  }
+
+  private static void assertLog(String lines, CommandResult result) {
+    assertEquals(0, result.code(), result::err);
+    assertEquals(lines, result.out().replace("[gpu2/grub-apply] ", ""));
+  }
+
+  private void step(String state, String jobs) {
+    cluster.answers(PODS, items(pod("a", "2026-01-01T00:00:00Z", "Running", state, INITIALIZING)));
+    cluster.answers(JOBS, jobs);
+  }
+
+  private BackgroundCommand start(String line) {
+    return new BackgroundCommand(cluster.environment(), line);
+  }
+
+  private static String status(String word) {
+    return "{\"metadata\":{\"name\":\"tune\"},\"spec\":{},\"status\":{\"status\":\"%s\"}}"
+        .formatted(word);
+  }
+
+  private static String node(String name) {
+    ObjectNode node = JsonMapper.shared().createObjectNode();
+    node.putObject("metadata")
+        .put("name", name)
+        .putObject("annotations")
+        .put(Keys.PREFIX + "nodeState_tune", ApiServerFixture.STATE);
+    return items(node.toString());
+  }
+}
