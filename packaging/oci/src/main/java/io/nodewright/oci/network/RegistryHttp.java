@@ -26,7 +26,7 @@ public final class RegistryHttp {
 
   private final String host;
   private final Map<String, String> environment;
-  private final Map<String, HttpClient> clientsByProxy = new HashMap<>();
+  private final Map<String, HttpClient> clients = new HashMap<>();
   private final Set<String> reached = new HashSet<>();
 
   /// Reads the proxy and CA variables from `environment`.
@@ -44,7 +44,7 @@ public final class RegistryHttp {
     String server = request.uri().getAuthority();
     HttpRoute route = route(request.uri());
     String via = route.via();
-    HttpClient client = client(route);
+    HttpClient client = client(route, request.uri().getScheme());
     HttpResponse<String> response;
     try {
       response = client.send(route.authorize(request), body);
@@ -91,16 +91,17 @@ public final class RegistryHttp {
     }
   }
 
-  private HttpClient client(HttpRoute route) throws IOException {
-    HttpClient client = clientsByProxy.get(route.via());
+  private HttpClient client(HttpRoute route, String scheme) throws IOException {
+    String key = scheme + route.via();
+    HttpClient client = clients.get(key);
     if (client == null) {
-      client =
-          route
-              .client()
-              .connectTimeout(CONNECT)
-              .sslContext(TrustedCertificates.context(host, environment))
-              .build();
-      clientsByProxy.put(route.via(), client);
+      HttpClient.Builder builder = route.client().connectTimeout(CONNECT);
+      // Loading the CAs takes longer than a small push.
+      if (!scheme.equals("http")) {
+        builder.sslContext(TrustedCertificates.context(host, environment));
+      }
+      client = builder.build();
+      clients.put(key, client);
     }
     return client;
   }
