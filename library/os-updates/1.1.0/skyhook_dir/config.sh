@@ -23,7 +23,7 @@ require_writable "$OWN_STATE"
 lock=/run/nodewright-os-updates.lock
 await_lock 'the lock of another os-updates run' file_lock_holder "$lock"
 note_running_kernel
-[[ $UPDATES == none ]] && ! rollback_is_due || select_manager
+if [[ $UPDATES != none ]] || rollback_is_due; then select_manager; fi
 
 # A node that was drained only for its reboot needs no repository.
 if rollback_is_due || [[ $UPDATES != none && $PIN != none && $(last_note) != interrupt ]]; then run_worker; else record /dev/null; fi

@@ -4,8 +4,9 @@
 
 BOOT_CONFIG=$OWN_STATE/boot/configmaps
 KERNEL_OWNERS=$STATE/host/claims/kernel/default/owners
+HOST_STEPS=$STEP_ROOT/host
 
-run_host() { SKYHOOK_DIR=${BOOT_CONFIG%/*} STEP_ROOT=$STEP_ROOT/host "$BASH" "$STEP_ROOT/host/host.sh" "$1"; }
+run_host() { SKYHOOK_DIR=${BOOT_CONFIG%/*} STEP_ROOT=$HOST_STEPS "$BASH" "$HOST_STEPS/host.sh" "$1"; }
 selected_kernel() { cat /dev/null "$KERNEL_OWNERS"/*; }
 
 # Whether the boot loader would simply take the newest kernel. An administrator's own choice is left alone.
@@ -24,10 +25,10 @@ controls_boot() {
 
 # select_kernel RELEASE REVERT-AFTER. The digest makes any edit of the config repeat a failed trial.
 select_kernel() {
-  local owner owners=("$KERNEL_OWNERS"/* "$OWNER")
-  owner=${owners[0]##*/}
+  local previous owners=("$KERNEL_OWNERS"/* "$OWNER")
+  previous=${owners[0]##*/}
   write_state "$BOOT_CONFIG/kernel" <<<"$1 # $DIGEST"
-  write_state "$BOOT_CONFIG/replaces" <<<"${owner/_//}"
+  write_state "$BOOT_CONFIG/replaces" <<<"${previous/_//}"
   write_state "$BOOT_CONFIG/revert-after" <<<"$2"
   run_trial_stage config
 }

@@ -16,6 +16,7 @@ import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RoundPins;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.IdleNodes;
 import io.nodewright.engine.internal.plan.NodePlan;
@@ -34,6 +35,8 @@ import io.nodewright.engine.status.Verdicts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,15 +153,21 @@ class NodeClassTest {
             .step(),
         batches.step());
     ConfigDelivery gates = new ConfigDelivery(context, scope);
-    SharedPlanState alike =
-        new SharedPlanState(
-            gates, new NodeOrderAssigner(context), new AttemptGate(context), Instant.EPOCH);
+    Supplier<SharedPlanState> state =
+        () ->
+            new SharedPlanState(
+                gates,
+                new NodeOrderAssigner(context),
+                new AttemptGate(context),
+                Instant.EPOCH,
+                new RoundPins(scope),
+                new TreeSet<>());
+    SharedPlanState alike = state.get();
     NodePlans plans =
         planner.plan(
             batches,
             new NodeStartThrottle(Integer.MAX_VALUE),
-            new SharedPlanState(
-                gates, new NodeOrderAssigner(context), new AttemptGate(context), Instant.EPOCH),
+            state.get(),
             new IdleNodes(context),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {

@@ -1,6 +1,7 @@
 package io.nodewright.agent.step;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,10 @@ final class ReportedValues {
   private final OutputTail messages;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final List<String> values = new ArrayList<>();
+
+  /// Reused, because garbage counts against the container's memory limit.
+  private ByteBuffer others = ByteBuffer.allocate(0);
+
   private int room = MAX_BYTES;
   private boolean inMessage;
 
@@ -24,7 +29,10 @@ final class ReportedValues {
   }
 
   void append(byte[] bytes, int count) {
-    ByteArrayOutputStream others = new ByteArrayOutputStream(count);
+    if (others.capacity() < count + MAX_BYTES) {
+      others = ByteBuffer.allocate(count + MAX_BYTES);
+    }
+    others.clear();
     for (int i = 0; i < count; i++) {
       int size = line.size();
       if (!inMessage
@@ -34,14 +42,14 @@ final class ReportedValues {
         line.write(bytes[i]);
       } else if (bytes[i] != '\n' || !takeValue()) {
         if (size > 0) {
-          others.writeBytes(line.toByteArray());
+          others.put(line.toByteArray());
           line.reset();
         }
-        others.write(bytes[i]);
+        others.put(bytes[i]);
         inMessage = bytes[i] != '\n';
       }
     }
-    messages.append(others.toByteArray(), others.size());
+    messages.append(others.array(), others.position());
   }
 
   private boolean takeValue() {
