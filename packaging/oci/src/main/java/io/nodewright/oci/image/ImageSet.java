@@ -67,6 +67,9 @@ public final class ImageSet {
   public static ImageSet read(List<Path> sources, Path work) throws IOException {
     List<LayoutReader> readers = new ArrayList<>();
     for (Path source : sources) {
+      if (Files.notExists(source)) {
+        throw new IOException(source + ": no such file or directory");
+      }
       readers.add(
           new LayoutReader(
               source.toString(),

@@ -54,8 +54,17 @@ record LayoutReader(String source, ImageLayout layout) {
   /// All manifests, including those of nested indexes.
   List<Found> manifests() throws IOException {
     List<Found> found = new ArrayList<>();
-    for (JsonNode root : roots()) {
-      collect(root, 0, found);
+    List<JsonNode> roots = roots();
+    boolean tagged = roots.stream().anyMatch(root -> !name(root).isEmpty());
+    for (JsonNode root : roots) {
+      List<Found> below = new ArrayList<>();
+      collect(root, 0, below);
+      // When skopeo overwrites a tag, the old image stays in index.json without a name.
+      if (tagged && name(root).isEmpty() && below.stream().anyMatch(Found::runnable)) {
+        throw invalid(
+            "has an untagged image beside the tagged one; export into an empty directory");
+      }
+      found.addAll(below);
     }
     if (found.stream().noneMatch(each -> each.runnable() && each.platform().os().equals("linux"))) {
       throw invalid("has no Linux image; export one by its tag");
