@@ -1,7 +1,9 @@
 package io.nodewright.oci.registry;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +17,15 @@ record AuthChallenge(String scheme, Map<String, String> parameters) {
 
   AuthChallenge {
     parameters = new TreeMap<>(parameters);
+  }
+
+  /// The first supported challenge, or else the first, so that the error can name its scheme.
+  static Optional<AuthChallenge> choose(List<String> headers) {
+    List<AuthChallenge> offered = headers.stream().map(AuthChallenge::parse).toList();
+    return offered.stream()
+        .filter(each -> List.of("basic", "bearer").contains(each.scheme()))
+        .findFirst()
+        .or(() -> offered.stream().findFirst());
   }
 
   static AuthChallenge parse(String header) {

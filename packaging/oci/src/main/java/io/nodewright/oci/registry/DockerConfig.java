@@ -90,7 +90,7 @@ record DockerConfig(Path file, Map<String, String> environment) {
     if (!token.isEmpty()) {
       return new Credentials("", token);
     }
-    String packed = entry.path("auth").asString("");
+    String packed = entry.path("auth").asString("").replaceAll("[\r\n]", "");
     if (packed.isEmpty()) {
       return new Credentials(
           entry.path("username").asString(""), entry.path("password").asString(""));

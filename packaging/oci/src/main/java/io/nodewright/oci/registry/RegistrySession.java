@@ -60,10 +60,11 @@ final class RegistrySession {
       request.uri(URI.create(request.build().uri().toString().replaceFirst("^http:", "https:")));
       response = sendFollowingRedirects(request, body);
     }
-    Optional<String> challenge = response.headers().firstValue("WWW-Authenticate");
+    Optional<AuthChallenge> challenge =
+        AuthChallenge.choose(response.headers().allValues("WWW-Authenticate"));
     // A storage server must not choose where the password is sent.
     if (response.statusCode() == 401 && challenge.isPresent() && sameHost(response.uri())) {
-      header = authorization.answer(AuthChallenge.parse(challenge.get()), repository);
+      header = authorization.answer(challenge.get(), repository);
       response = sendFollowingRedirects(request, body);
     }
     Retries.throwIfTransient(response, errors);

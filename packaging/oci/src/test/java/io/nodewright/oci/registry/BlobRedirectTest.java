@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A registry that redirects blob downloads to a storage server.
+/// A registry that redirects blob downloads to a storage server, and offers Kerberos first.
 class BlobRedirectTest {
   private static final String DIGEST = "sha256:" + "0".repeat(64);
 
@@ -46,6 +46,7 @@ class BlobRedirectTest {
           String given = exchange.getRequestHeaders().getFirst("Authorization");
           shown.add("registry " + (given == null ? given : given.replaceAll(" .*", "")));
           if (given == null) {
+            exchange.getResponseHeaders().add("WWW-Authenticate", "Negotiate");
             exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"test\"");
             exchange.sendResponseHeaders(401, -1);
           } else {

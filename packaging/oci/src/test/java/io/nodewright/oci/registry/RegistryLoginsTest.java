@@ -64,6 +64,12 @@ class RegistryLoginsTest {
   }
 
   @Test
+  void base64MayHaveLineBreaks() throws IOException {
+    write(DOCKER, "{\"auths\":{\"r.example\":{\"auth\":\"YWxpY2U6\\r\\ncw==\\n\"}}}");
+    assertEquals("alice", user("r.example"));
+  }
+
+  @Test
   void theStoreBeatsAnOldPassword() throws IOException {
     helper("read -r server; printf '{\"Username\":\"%s\",\"Secret\":\"s\"}' \"stored $server\"");
     assertEquals("stored r.example", user("r.example"));
