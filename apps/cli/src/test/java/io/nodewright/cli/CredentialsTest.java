@@ -113,11 +113,23 @@ class CredentialsTest {
     script("exit 254");
     assertEquals(named + "failed with exit code 254\n", runAs(exec("")).err());
     script("echo please log in");
-    assertEquals(named + "did not return JSON\n", runAs(exec("")).err());
+    assertEquals(
+        named + "did not return an ExecCredential in JSON or YAML\n", runAs(exec("")).err());
+    script("true");
+    assertEquals(
+        named + "did not return an ExecCredential in JSON or YAML\n", runAs(exec("")).err());
     script("echo '{\"apiVersion\":\"client.authentication.k8s.io/v1\",\"status\":{}}'");
     assertEquals(
         named + "returned neither a token nor a certificate and its key\n", runAs(exec("")).err());
     assertEquals(0, cluster.calls().size());
+  }
+
+  @Test
+  void aPluginMayReturnYaml() throws IOException {
+    script("echo 'apiVersion: client.authentication.k8s.io/v1\nstatus:\n  token: abc'");
+    CommandResult result = runAs(exec(""));
+    assertEquals(0, result.code(), result::err);
+    assertEquals(Set.of("Bearer abc"), Set.copyOf(cluster.headers("Authorization")));
   }
 
   private void script(String text) throws IOException {

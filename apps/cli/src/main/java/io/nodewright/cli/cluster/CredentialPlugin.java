@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -164,9 +165,12 @@ final class CredentialPlugin {
   private Credentials read(String output) {
     JsonNode read;
     try {
-      read = JSON.readTree(output);
-    } catch (JacksonException e) {
-      throw failed("did not return JSON");
+      read = KubeconfigFile.parse(output.getBytes(StandardCharsets.UTF_8));
+    } catch (JacksonException | YamlEngineException _) {
+      read = JSON.missingNode(); // the parser's message may quote a token
+    }
+    if (!read.isObject()) {
+      throw failed("did not return an ExecCredential in JSON or YAML");
     }
     String version = read.path("apiVersion").stringValue("");
     if (!version.equals(exec.getApiVersion())) {

@@ -80,7 +80,8 @@ record KubeconfigFile(File file, JsonNode content) {
     }
   }
 
-  private static JsonNode parse(byte[] bytes) {
+  /// Parses JSON or YAML.
+  static JsonNode parse(byte[] bytes) {
     try {
       return JSON.readTree(bytes); // JSON first: the YAML parser rejects tab-indented JSON
     } catch (JacksonException notJson) {
