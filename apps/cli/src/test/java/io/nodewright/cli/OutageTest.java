@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -61,6 +63,18 @@ class OutageTest {
   }
 
   @Test
+  void waitTellsAGateways404FromADeletion() {
+    cluster.answers(TUNE, status("waiting"));
+    try (BackgroundCommand wait = start("wait tune")) {
+      wait.awaitText("nodes complete");
+      cluster.refuses(TUNE, 404, "");
+      wait.awaitText("stale since");
+      cluster.refuses(TUNE, 404, "tune not found");
+      wait.awaitText("Error: nodewright \"tune\" not found");
+    }
+  }
+
+  @Test
   void waitDoesNotSucceedWhileTheNodesAreUnavailable() {
     cluster.answers(TUNE, status("complete"));
     cluster.refuses(NODES, 503, "down");
@@ -85,13 +99,52 @@ class OutageTest {
     }
   }
 
-  @Test
-  void aBrokenLogResumesAfterItsLastWholeLine() {
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "in mid-line, 1, 1|2|, 2|, thr, ee|",
+    "after a line that also occurs earlier, 1, ok|2|ok|, ok|, '', 4|",
+    "before the first new line, 0, 1|, '', '', 2|3|",
+    "while the log is empty, 1, '', '', '', 1|2|"
+  })
+  void aBrokenLogResumesAfterItsLastWholeLine(
+      String rule, int tail, String old, String shown, String cut, String rest) {
     step(ENDED, DONE);
-    cluster.answersInSequence(log("a"), "2\nthr" + FakeApiServer.BREAK, "1\n2\nthree\n");
+    String path = log("a") + "?container=grub-apply";
+    String whole = lines(old + cut + rest);
+    cluster.answersInSequence(path, lines(old), whole);
+    cluster.answersInSequence(path + "&follow=true", lines(old + cut) + FakeApiServer.BREAK, whole);
+    try (BackgroundCommand logs = start(FOLLOW + " --tail=" + tail)) {
+      CommandResult result = logs.awaitExit();
+      assertTrue(result.err().contains("stale"), rule);
+      assertLog(lines(shown + cut + rest), result);
+    }
+  }
+
+  @Test
+  void tailDoesNotCutALogThatBeganDuringAnOutage() {
+    step(ENDED, BUSY);
+    cluster.answers(log("a"), "1\n");
+    cluster.answers(log("b"), "2\n3\n");
+    cluster.answers(log("b") + "?container=grub-apply&tailLines=1&follow=true", "3\n");
     try (BackgroundCommand logs = start(FOLLOW + " --tail=1")) {
-      logs.awaitText("stale");
-      assertLog("2\nthree\n", logs.awaitExit());
+      logs.awaitText("] 1");
+      cluster.refuses(JOBS, 403, "RBAC is not loaded");
+      logs.awaitText("stale since");
+      cluster.answers(
+          PODS, items(pod("b", "2026-01-01T00:00:00Z", "Running", ENDED, INITIALIZING)));
+      cluster.answers(JOBS, DONE);
+      assertLog("1\n2\n3\n", logs.awaitExit());
+    }
+  }
+
+  @Test
+  void aLogThatEndedJustBeforeItsContainerIsCompleted() {
+    step(RUNNING, BUSY);
+    cluster.answersInSequence(log("a"), "1\n", "1\n2\n");
+    try (BackgroundCommand logs = start(FOLLOW)) {
+      logs.awaitText("] 1");
+      step(ENDED, DONE);
+      assertLog("1\n2\n", logs.awaitExit());
     }
   }
 
@@ -160,6 +213,10 @@ class OutageTest {
       CommandResult result = wait.awaitExit();
       assertEquals(0, result.code(), result::err);
     }
+  }
+
+  private static String lines(String text) {
+    return text.replace('|', '\n');
   }
 
   private static void assertLog(String lines, CommandResult result) {

@@ -427,7 +427,7 @@ public final class ApiClient implements Lister, AutoCloseable {
           "the API server at " + address() + " does not accept your credentials (Unauthorized)");
     }
     String message = message(body);
-    return new ApiFailure(code, message.isEmpty() ? "the API server returned " + code : message);
+    return message.isEmpty() ? new ApiFailure(code) : new ApiFailure(code, message);
   }
 
   /// The message of a Status response; empty for any other body, such as a proxy's error page.

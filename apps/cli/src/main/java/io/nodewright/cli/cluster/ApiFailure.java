@@ -8,10 +8,19 @@ public final class ApiFailure extends Failure {
   private static final long serialVersionUID = 1L;
   private static final int NO_RESPONSE = 0;
   private final int code;
+  private final boolean hasStatus;
 
   ApiFailure(int code, String message) {
     super(message);
     this.code = code;
+    this.hasStatus = true;
+  }
+
+  /// For a response without a Status message, such as a gateway's error page.
+  ApiFailure(int code) {
+    super("the API server returned " + code);
+    this.code = code;
+    this.hasStatus = false;
   }
 
   static ApiFailure noResponse(String message) {
@@ -19,9 +28,14 @@ public final class ApiFailure extends Failure {
   }
 
   /// Whether the request may succeed later as it is. That includes a 401, which a server also sends
-  /// while its identity provider is down.
+  /// while its identity provider is down, and the plain 404 of a gateway or a starting server.
   public boolean temporary() {
-    return code == NO_RESPONSE || code == 401 || code == 408 || code == 429 || code >= 500;
+    return code == NO_RESPONSE
+        || code == 401
+        || code == 408
+        || code == 429
+        || code >= 500
+        || (notFound() && !hasStatus);
   }
 
   boolean badRequest() {

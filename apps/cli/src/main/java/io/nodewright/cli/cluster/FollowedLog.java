@@ -30,6 +30,8 @@ final class FollowedLog {
   private Future<?> reading = CompletableFuture.completedFuture(true);
   private volatile boolean due = true;
   private boolean listed = true;
+  private boolean tailFound;
+  private boolean openedWhileRunning;
   private int attempts;
   private int lastAttempts;
   private int idlePolls;
@@ -63,6 +65,7 @@ final class FollowedLog {
             && idlePolls > MAX_BACKOFF_POLLS;
     if (endedEarly || (pending() && idlePolls >= Math.min(attempts, MAX_BACKOFF_POLLS))) {
       due = false;
+      openedWhileRunning = current.container().running();
       idlePolls = 0;
       attempts++;
       lastAttempts++;
@@ -90,20 +93,26 @@ final class FollowedLog {
     return reading.isDone() && !pending();
   }
 
-  /// Whether lines may be missing, for another reason than a 404.
+  /// Whether lines may be missing, for another reason than a deleted pod.
   boolean incomplete() {
     ApiFailure last = failure;
-    return last != null && !last.notFound();
+    return last != null && (last.temporary() || !last.notFound());
   }
 
   private boolean pending() {
-    return due && listed && lastAttempts < LAST_ATTEMPTS;
+    // A stream that was cut can look complete, so look again once the container has ended.
+    boolean unconfirmed = failure == null && openedWhileRunning && !log.container().running();
+    return (due || unconfirmed) && listed && lastAttempts < LAST_ATTEMPTS;
   }
 
   private void read() {
     try {
-      String path = log.path(position.atStart() ? tail : ContainerLog.ALL_LINES);
-      if (!position.atStart()) {
+      String path = log.path(ContainerLog.ALL_LINES);
+      if (tail != ContainerLog.ALL_LINES && !tailFound) {
+        // The server's `tailLines` does not say where it began, so it leaves no place to resume.
+        skip = position.skipToTail(tail, each -> api.text(path, each));
+        tailFound = true;
+      } else if (!position.atStart()) {
         skip = position.find(each -> api.text(path, each));
         if (skip == 0) {
           console.warning(log.title() + ": the log was rotated; lines may be missing or repeated");

@@ -1,12 +1,14 @@
 package io.nodewright.cli.cluster;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Remembers the last printed lines of a log, to find the place again after a broken connection. A
-/// line count is not enough: `--tail` and log rotation both move the first line.
+/// line count is not enough: log rotation moves the first line.
 final class LogPosition {
   private static final int REMEMBERED_LINES = 50;
 
@@ -14,8 +16,27 @@ final class LogPosition {
   private long printed;
 
   void advance(String line) {
-    remember(recent, line);
+    remember(recent, line.hashCode());
     printed++;
+  }
+
+  /// Treats all but the last `tail` lines as printed, and returns their number.
+  ///
+  /// @param log passes the log's lines to its argument
+  long skipToTail(int tail, Consumer<Predicate<String>> log) {
+    recent.clear();
+    printed = 0;
+    Deque<Integer> last = new ArrayDeque<>();
+    log.accept(
+        line -> {
+          last.addLast(line.hashCode());
+          if (last.size() > tail) {
+            remember(recent, last.removeFirst());
+            printed++;
+          }
+          return true;
+        });
+    return printed;
   }
 
   boolean atStart() {
@@ -42,7 +63,7 @@ final class LogPosition {
     private long match;
 
     boolean next(String line) {
-      remember(window, line);
+      remember(window, line.hashCode());
       lines++;
       // A match before line `printed` is right only if the log was rotated, so keep looking.
       if (window.subList(Math.max(0, window.size() - recent.size()), window.size()).equals(recent)
@@ -53,8 +74,8 @@ final class LogPosition {
     }
   }
 
-  private static void remember(List<Integer> hashes, String line) {
-    hashes.add(line.hashCode());
+  private static void remember(List<Integer> hashes, int hash) {
+    hashes.add(hash);
     if (hashes.size() > REMEMBERED_LINES) {
       hashes.removeFirst();
     }

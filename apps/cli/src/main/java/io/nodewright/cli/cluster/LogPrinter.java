@@ -64,13 +64,14 @@ public final class LogPrinter {
           try {
             boolean unfinished = pods.running(wanted); // before listing pods, so a last pod is seen
             List<PackagePod> found = pods.find(wanted);
+            int lines = polled ? ContainerLog.ALL_LINES : tail; // all of a later log is new
             polled = true;
             if (outage.ongoing()) {
               known.values().forEach(FollowedLog::afterOutage);
             }
             outage.succeeded();
             reportProblems(found, reported);
-            poll(known, found, unfinished, threads);
+            poll(known, found, lines, unfinished, threads);
             if (!unfinished && known.values().stream().allMatch(FollowedLog::finished)) {
               break;
             }
@@ -94,6 +95,7 @@ public final class LogPrinter {
   private void poll(
       Map<String, FollowedLog> known,
       List<PackagePod> found,
+      int lines,
       boolean unfinished,
       ExecutorService threads) {
     Map<String, FollowedLog> unlisted = new HashMap<>(known);
@@ -103,7 +105,7 @@ public final class LogPrinter {
           prefixed ? "[%s/%s] ".formatted(log.pod().node(), log.container().name()) : "";
       known
           .computeIfAbsent(
-              log.key(), _ -> new FollowedLog(api, console, log, tail, line -> show(prefix, line)))
+              log.key(), _ -> new FollowedLog(api, console, log, lines, line -> show(prefix, line)))
           .poll(log, unfinished, threads);
       unlisted.remove(log.key());
     }

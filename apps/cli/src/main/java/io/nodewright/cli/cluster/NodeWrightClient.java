@@ -100,13 +100,26 @@ public final class NodeWrightClient {
     return find(name).orElseThrow(() -> missing(name));
   }
 
+  /// Like [#get], for a NodeWright that was seen before: a temporary 404 stays an [ApiFailure].
+  public NodeWrightView getAgain(String name) {
+    try {
+      return fetch(name);
+    } catch (ApiFailure e) {
+      throw e.notFound() && !e.temporary() ? missing(name) : e;
+    }
+  }
+
+  private NodeWrightView fetch(String name) {
+    return view(api.object(PATH + "/" + ApiClient.encoded(name), NodeWright.class));
+  }
+
   public static Failure missing(String name) {
     return new Failure("nodewright \"" + name + "\" not found");
   }
 
   public Optional<NodeWrightView> find(String name) {
     try {
-      return Optional.of(view(api.object(PATH + "/" + ApiClient.encoded(name), NodeWright.class)));
+      return Optional.of(fetch(name));
     } catch (ApiFailure e) {
       if (e.notFound()) {
         return Optional.empty();

@@ -99,7 +99,7 @@ final class WaitCommand implements Callable<Integer> {
       boolean expired;
       String details;
       try {
-        now = session.nodeWrights().get(name);
+        now = now == null ? session.nodeWrights().get(name) : session.nodeWrights().getAgain(name);
         boolean done = check(now, status);
         outage.succeeded();
         if (done) {
