@@ -198,6 +198,8 @@ uninstalling_restores_etc() {
   getfacl -np /etc/app.conf | grep -q user:34:r
   test -e /sys/module/nbd
   fails grep -F '[never]' /sys/kernel/mm/transparent_hugepage/enabled
+  # A module keeps its options until the reboot, and later watchdogs would wait for that.
+  touch /run/reboot-next
 }
 
 # eventually COMMAND...

@@ -58,6 +58,7 @@ class KeysTest {
       nodewright.nvidia.com/pause
       nodewright.nvidia.com/pinned-images
       nodewright.nvidia.com/policy-marker
+      nodewright.nvidia.com/reboot-request
       nodewright.nvidia.com/rebooted_
       nodewright.nvidia.com/requested-template
       nodewright.nvidia.com/resource-id

@@ -43,6 +43,7 @@ class DeterminismTest {
               "java.util.regex",
               "java.time..",
               "java.math",
+              "io.soabase.recordbuilder.core", // annotations that only the compiler reads
               "org.jspecify.annotations");
 
   @ArchTest

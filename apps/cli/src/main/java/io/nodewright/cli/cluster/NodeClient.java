@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.api.node.CordonClaims;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.node.PatchOperation;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -86,6 +88,11 @@ public final class NodeClient {
       }
       throw e;
     }
+  }
+
+  /// The node as the operator sees it.
+  public NodeView view(String name) {
+    return new NodeViews().of(api.object(path(name), Node.class));
   }
 
   /// Sends a merge patch. A patch that removes a cordon annotation must include a resourceVersion.

@@ -1,9 +1,6 @@
 package io.nodewright.cli.command;
 
-import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.internal.edit.NodeSummary;
-import io.nodewright.api.node.NodeViews;
-import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.OutputFormat;
@@ -68,7 +65,7 @@ final class NodeRebootCommand implements Callable<Integer> {
         selector.targets(session, selector.patterns(patterns)).stream()
             .map(NodeSummary::name)
             .toList();
-    List<NodeView> nodes = names.stream().map(this::read).toList();
+    List<NodeView> nodes = names.stream().map(session.nodes()::view).toList();
     ObjectNode request = RebootRequest.of(nodes, maxUnavailable);
     if (session.dryRun()) {
       session
@@ -98,11 +95,6 @@ final class NodeRebootCommand implements Callable<Integer> {
       session.console().result("Rebooted " + NodeNames.counted(names));
     }
     return 0;
-  }
-
-  private NodeView read(String name) {
-    return new NodeViews()
-        .of(session.api().object("/api/v1/nodes/" + ApiClient.encoded(name), Node.class));
   }
 
   private String create(ObjectNode request, List<String> nodes) {

@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.ViewQuery.Link;
-import io.nodewright.cli.nodes.UpdateRow;
+import io.nodewright.cli.explain.UpdateRow;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Instant;
 import java.util.ArrayList;

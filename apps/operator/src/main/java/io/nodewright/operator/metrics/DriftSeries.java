@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// The values of the gauges that come from a NodeWright's drift findings.
 final class DriftSeries {
-  private static final String REBOOT = "reboot";
+  static final String REBOOT = "reboot";
 
   record Key(MetricFamily family, String packageName, String state) {}
 

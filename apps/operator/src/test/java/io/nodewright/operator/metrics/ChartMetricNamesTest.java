@@ -3,6 +3,7 @@ package io.nodewright.operator.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Status;
@@ -53,7 +54,12 @@ class ChartMetricNamesTest {
         Map.of(
             "status", Stream.of(Status.values()).map(Status::word).collect(Collectors.toSet()),
             "state",
-                Stream.of(StageState.values()).map(StageState::word).collect(Collectors.toSet()),
+                Stream.of(
+                        Stream.of(StageState.values()).map(StageState::word),
+                        Stream.of(UpdateReport.Kind.values()).map(UpdateReport.Kind::word),
+                        Stream.of(DriftSeries.REBOOT))
+                    .flatMap(each -> each)
+                    .collect(Collectors.toSet()),
             "stage", Stream.of(Stage.values()).map(Stage::word).collect(Collectors.toSet()));
     Set<String> strange = new TreeSet<>();
     CLOSED

@@ -80,6 +80,23 @@ class GitOpsHealthTest {
     }
   }
 
+  @Test
+  void aRebootThatWaitsForItsWindowIsHealthy(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    String waiting =
+        """
+        apiVersion: nodewright.nvidia.com/v1alpha1
+        kind: NodeWright
+        metadata: {name: nw, generation: 1}
+        status:
+          observedGeneration: 1
+          conditions: [{type: Ready, status: "False", reason: AwaitingMaintenanceWindow, observedGeneration: 1}]
+        """;
+    assertEquals(
+        List.of("InProgress Healthy"),
+        healthOf(List.of(serialization.unmarshal(waiting, NodeWright.class)), folder));
+  }
+
   private NodeWright apply(RolloutCluster cluster, int budget, String version) {
     String manifest =
         """

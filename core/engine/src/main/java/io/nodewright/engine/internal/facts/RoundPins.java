@@ -9,9 +9,9 @@ import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Finds the pin that limits a node to what the first node of its round or rollout installed. A pin
@@ -20,7 +20,7 @@ public final class RoundPins {
   private static final String ROLLOUT = "rollout-";
 
   private final Scope scope;
-  private final Map<String, Optional<String>> found = new HashMap<>();
+  private final Map<String, Optional<String>> found = new TreeMap<>();
 
   public RoundPins(Scope scope) {
     this.scope = scope;

@@ -1,8 +1,6 @@
-package io.nodewright.cli.nodes;
+package io.nodewright.cli.explain;
 
 import io.nodewright.cli.console.JsonYamlPrinter;
-import io.nodewright.cli.explain.DriftText;
-import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.inspection.UpdateReport;
 import io.nodewright.engine.inspection.UpdateReport.Kind;
