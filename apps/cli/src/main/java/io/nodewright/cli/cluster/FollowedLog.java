@@ -114,7 +114,7 @@ final class FollowedLog {
         tailFound = true;
       } else if (!position.atStart()) {
         skip = position.find(each -> api.text(path, each));
-        if (skip == 0) {
+        if (position.lost()) {
           console.warning(log.title() + ": the log was rotated; lines may be missing or repeated");
         }
       }

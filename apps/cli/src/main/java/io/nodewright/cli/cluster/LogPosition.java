@@ -14,9 +14,12 @@ final class LogPosition {
 
   private final List<Integer> recent = new ArrayList<>();
   private long printed;
+  private String lastLine = "";
+  private boolean lost;
 
   void advance(String line) {
     remember(recent, line.hashCode());
+    lastLine = line;
     printed++;
   }
 
@@ -50,27 +53,52 @@ final class LogPosition {
   long find(Consumer<Predicate<String>> log) {
     Search search = new Search();
     log.accept(search::next);
-    printed = search.match;
+    lost = search.match == 0 && !search.cut;
+    lastLine = search.cut ? "" : lastLine;
+    if (search.cut) {
+      recent.removeLast();
+    }
+    printed = search.cut ? printed - 1 : search.match;
     if (atStart()) {
       recent.clear();
     }
     return printed;
   }
 
+  /// Whether the last search found that the printed lines are gone.
+  boolean lost() {
+    return lost;
+  }
+
   private final class Search {
     private final List<Integer> window = new ArrayList<>();
     private long lines;
     private long match;
+    private boolean cut;
 
     boolean next(String line) {
+      // A stream can end cleanly in mid-line. That line is printed again, whole.
+      if (lines == printed - 1
+          && !lastLine.isEmpty()
+          && line.length() > lastLine.length()
+          && line.startsWith(lastLine)
+          && endsWith(recent.subList(0, recent.size() - 1))) {
+        cut = true;
+        return false;
+      }
       remember(window, line.hashCode());
       lines++;
       // A match before line `printed` is right only if the log was rotated, so keep looking.
-      if (window.subList(Math.max(0, window.size() - recent.size()), window.size()).equals(recent)
-          && (match == 0 || lines >= printed)) {
+      if (endsWith(recent) && (match == 0 || lines >= printed)) {
         match = lines;
       }
       return match < printed;
+    }
+
+    private boolean endsWith(List<Integer> hashes) {
+      return window
+          .subList(Math.max(0, window.size() - hashes.size()), window.size())
+          .equals(hashes);
     }
   }
 

@@ -16,6 +16,7 @@ class LogPositionTest {
     "identical lines, a a, a a a a, 2",
     "after --tail, c d, a b c d e, 4",
     "the first of two possible places, b, a b c b d, 2",
+    "a line that was cut, a b, a bc d, 1",
     "a rotated log, a b, c d e, 0"
   })
   void skipsThePrintedLines(String rule, String printed, String log, long skipped) {

@@ -38,7 +38,7 @@ public final class ImagePusher {
 
   /// The digest that `tag` has in the registry; empty if the tag does not exist.
   public Optional<String> published(String tag) throws IOException {
-    return client.manifest(tag, RepositoryClient.IMAGES).map(StoredManifest::digest);
+    return client.manifestBeforePush(tag, RepositoryClient.IMAGES).map(StoredManifest::digest);
   }
 
   /// Pushes the images under one tag, as an index if there are several.
@@ -95,7 +95,7 @@ public final class ImagePusher {
       throws IOException {
     String tag = subject.replace(':', '-');
     List<Object> entries = new ArrayList<>();
-    Optional<StoredManifest> before = client.manifest(tag, List.of(MediaTypes.INDEX));
+    Optional<StoredManifest> before = client.manifestBeforePush(tag, List.of(MediaTypes.INDEX));
     if (before.isPresent()) {
       for (JsonNode one : JSON.readTree(before.get().content()).path("manifests")) {
         if (one.path("digest").asString("").equals(digest)) {

@@ -107,9 +107,20 @@ final class RepositoryClient {
   /// @param reference a tag or a digest
   /// @param mediaTypes for the `Accept` header
   Optional<StoredManifest> manifest(String reference, List<String> mediaTypes) throws IOException {
+    return find(reference, mediaTypes, List.of(404));
+  }
+
+  /// Artifactory answers 403 for a missing tag. If access is really denied, the push reports it.
+  Optional<StoredManifest> manifestBeforePush(String tag, List<String> mediaTypes)
+      throws IOException {
+    return find(tag, mediaTypes, List.of(403, 404));
+  }
+
+  private Optional<StoredManifest> find(
+      String reference, List<String> mediaTypes, List<Integer> missing) throws IOException {
     HttpResponse<String> response =
         Retries.DEFAULT.run(() -> session.send(manifestRequest(reference, mediaTypes)));
-    return response.statusCode() == 404
+    return missing.contains(response.statusCode())
         ? Optional.empty()
         : Optional.of(stored(session.expect(200, response)));
   }

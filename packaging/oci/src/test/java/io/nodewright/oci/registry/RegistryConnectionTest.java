@@ -65,6 +65,15 @@ class RegistryConnectionTest {
   }
 
   @Test
+  void onlyAPushTakesAForbiddenTagForAMissingOne() throws IOException {
+    RepositoryClient client =
+        client(new Registry(start(HttpServer.create(), _ -> 403), "", true), Map.of());
+
+    assertTrue(client.manifestBeforePush("1.0.0", RepositoryClient.IMAGES).isEmpty());
+    assertThrows(IOException.class, () -> client.manifest("1.0.0", RepositoryClient.IMAGES));
+  }
+
+  @Test
   void aPrivateCaIsTrustedOnlyWhereItIsConfigured() throws Exception {
     Registry registry = new Registry(start(tlsServer(), _ -> 200), "", false);
     Path ca = folder.resolve("ca.crt");
