@@ -272,7 +272,7 @@ a_trial_boot_panics() {
 the_next_boot_has_neither_its_arguments_nor_its_module_settings() {
   rebooted_once
   has_argument nosmt
-  journalctl -b -u systemd-modules-load | grep -q "Inserted module 'nbd'"
+  journalctl -b -t systemd-modules-load | grep -q "Inserted module 'nbd'"
   eventually is_unwatched
   fails grep -r nbd /etc/modprobe.d
   fails grep modprobe.d /proc/mounts

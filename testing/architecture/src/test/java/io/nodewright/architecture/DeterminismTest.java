@@ -43,7 +43,6 @@ class DeterminismTest {
               "java.util.regex",
               "java.time..",
               "java.math",
-              "io.soabase.recordbuilder.core", // annotations that only the compiler reads
               "org.jspecify.annotations");
 
   @ArchTest

@@ -4,7 +4,6 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Toleration;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +25,6 @@ import java.util.TreeSet;
 /// @param rollback whether the stage belongs to a rollback
 /// @param pulledImages the digest of each image that a preflight has pulled to the node
 /// @param pin passed as `NODEWRIGHT_PIN`, unless it is empty
-@RecordBuilder
-@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record StageJob(
     JobKey key,
     String nodeWrightUid,
@@ -42,10 +39,7 @@ public record StageJob(
     boolean ignoreMarkers,
     boolean rollback,
     SortedMap<String, String> pulledImages,
-    @RecordBuilder.Initializer("NO_PIN") String pin) {
-
-  /// The builder's default, for callers that predate pins.
-  public static final String NO_PIN = "";
+    String pin) {
 
   /// A stage without a pin.
   public StageJob(

@@ -3,7 +3,6 @@ package io.nodewright.engine.inspection;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,18 +16,13 @@ import java.util.stream.Stream;
 /// @param answered the number of the last request that a recheck has answered
 /// @param pins the [UpdateReport#pin] of the node's latest round of repairs, and of an unfinished
 ///   rollout, by their IDs
-@RecordBuilder
-@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PackageInspections(
     SortedMap<Inspection, InspectionResult> results,
     SortedMap<String, String> pulledImages,
     long requested,
     long answered,
     Repairs repairs,
-    @RecordBuilder.Initializer("NO_PINS") SortedMap<String, String> pins) {
-
-  /// The builder's default, for callers that predate pins.
-  public static final SortedMap<String, String> NO_PINS = ByName.empty();
+    SortedMap<String, String> pins) {
 
   /// The results of a package that has no pins.
   public PackageInspections(

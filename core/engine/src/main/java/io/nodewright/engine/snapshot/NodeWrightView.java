@@ -10,7 +10,6 @@ import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.status.PublishedStatus;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +29,6 @@ import java.util.SortedMap;
 /// @param deletingDependents whether a foreground deletion is still removing the objects it owns
 /// @param rollback [Rollback#NONE], except in a view that [#inEffect] returned
 /// @param rebootRequest whether the label `reboot-request` is exactly `true`
-@RecordBuilder
-@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeWrightView(
     String name,
     String uid,
