@@ -84,8 +84,11 @@ enum NamedScenario {
   UNCORDONED_AT_BOOT(
       nodes(1)
           .interrupt("reboot")
-          .faultsEndAt(9000)
-          .from(0, new Fault.SlowSteps("", ofSeconds(700)))
+          .faultsEndAt(900)
+          .from(
+              0,
+              new Fault.FailingSteps(
+                  "alpha", "aide", "post-interrupt", "", 1000, Fault.StepFailure.HANGS))
           .from(0, new Fault.ForeignUncordons(ofSeconds(1), false))),
   NODE_PATCHES_KEEP_FAILING(
       nodes(2).faultsEndAt(900).from(2, new Fault.Conflicts("Node", "n0", 1))),
