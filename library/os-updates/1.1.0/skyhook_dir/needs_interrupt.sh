@@ -24,6 +24,11 @@ config_comes_first() {
     [[ $(lock_holder) || $(kernel_problem "$(next_kernel)") ]] || interrupted || ! boot_is_prepared
 }
 
+# config would fail on the drained node, at a kernel that is already installed.
+kernel_stays_broken() {
+  [[ $(kernel_problem "$(next_kernel)") ]] && ! grep -qE '^\S*(linux|kernel|dkms|kmod|modules|nvidia|initramfs|dracut)' "$WORK/plan"
+}
+
 split_journal
 if [[ $(journal) == *"@ $SELECTION"* || ${NODEWRIGHT_ROLLBACK:-} == true ]] && needs_drain "$WORK/undone"; then
   # A return to earlier settings may be a rollback.
@@ -32,7 +37,7 @@ if [[ $(journal) == *"@ $SELECTION"* || ${NODEWRIGHT_ROLLBACK:-} == true ]] && n
   exit
 fi
 [[ -z $reason || $previous != configured* ]] || (await_lock 'the package lock' lock_holder) || true
-if updates_matter && (inspect_updates check-space) && needs_drain "$WORK/plan"; then
+if updates_matter && (inspect_updates check-space) && needs_drain "$WORK/plan" && ! kernel_stays_broken; then
   answer=drain
   exit
 fi

@@ -5,7 +5,8 @@
 . "$STEP_ROOT/lib/settings.sh"
 
 if [[ -e $KERNEL_OWNERS/$OWNER && $(selected_kernel) == "$RUNNING" && $(newer_kernels) ]]; then
-  warn "kernel $RUNNING stays the default, because the newer one has failed or was excluded"
+  warn "kernel $RUNNING stays the default until another is installed, because the newer one has failed or was excluded"
+  expire_default_kernel
 elif [[ -e $KERNEL_OWNERS/$OWNER ]]; then
   release_boot_loader
 fi

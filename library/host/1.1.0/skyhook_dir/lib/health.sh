@@ -2,6 +2,9 @@
 # Tells whether the runtime, the kubelet and the network still work. A directory, the baseline, has a
 # file for each that worked before the change, and only those count.
 
+# A host that is short of CPU answers late. A service that is down fails its probe at once.
+SERVICE_TIMEOUT=120
+
 # port_state HOST PORT [SECONDS]: prints open, refused or silent.
 port_state() {
   local error
@@ -46,7 +49,7 @@ kubelet_problem() {
   [[ $(kubelet_process) ]] || { say 'the kubelet is not running'; return; }
   port=$(kubelet_setting healthz-port healthzPort) address=$(kubelet_setting healthz-bind-address healthzBindAddress)
   # shellcheck disable=SC2016 # for the inner shell
-  [[ $port == 0 ]] || timeout 10 bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf "GET /healthz HTTP/1.0\r\n\r\n" >&3 &&
+  [[ $port == 0 ]] || timeout $SERVICE_TIMEOUT bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf "GET /healthz HTTP/1.0\r\n\r\n" >&3 &&
     read -r _ code _ <&3 && [[ $code == 200 ]]' "${address:-127.0.0.1}" "${port:-10248}" 2>/dev/null || say 'the kubelet fails its health check'
 }
 
@@ -56,10 +59,10 @@ runtime_problem() {
   if [[ ! -S $1 ]]; then
     say 'the container runtime is not running'
   elif [[ $1 == *containerd* ]] && have ctr; then
-    plugins=$(timeout 20 ctr --address "$1" plugins ls 2>/dev/null) || { say 'containerd does not answer'; return; }
+    plugins=$(timeout $SERVICE_TIMEOUT ctr --address "$1" plugins ls 2>&1) || { say "containerd does not answer${plugins:+ (${plugins##*: })}"; return; }
     grep -qE 'grpc\.v1 +cri .* ok' <<<"$plugins" || say 'containerd runs without its CRI plugin'
   elif have crictl; then
-    timeout 20 crictl --runtime-endpoint "unix://$1" --timeout 15s version &>/dev/null || say 'the container runtime does not answer'
+    timeout $SERVICE_TIMEOUT crictl --runtime-endpoint "unix://$1" --timeout ${SERVICE_TIMEOUT}s version &>/dev/null || say 'the container runtime does not answer'
   fi
 }
 

@@ -11,6 +11,7 @@ TRIAL_INITRAMFS=/boot/nodewright-trial.img
 TRIAL_DEFAULTS=/etc/default/grub.d/zzz-nodewright-trial.cfg
 TRIAL_UNIT=nodewright-failed-trial.service
 TRIAL_GENERATOR=/etc/grub.d/42_nodewright_trial
+OLD_SUFFIX=nodewright-old
 # A panic, or a root file system that cannot be mounted, reboots. The kubelet requires this timeout.
 TRIAL_ARGUMENTS='nodewright.trial panic=10 rd.shell=0 rd.emergency=reboot'
 
@@ -67,22 +68,32 @@ join_or_leave_trial() {
   hide_trial_files_from_other_boots
 }
 
-# The root file system has the new module settings too, and the boot after a failed trial must not use them.
+# The root file system has the new module settings too, so any other boot mounts the old ones over them.
+# The copies are beside them, because /var may not be mounted yet. modprobe reads only *.conf.
 hide_trial_files_from_other_boots() {
-  local files
-  mapfile -t files < <({ cat "$TRIAL/hidden" 2>/dev/null || true; changed_files | grep ^/etc/modprobe.d/ || true; } | sort -u)
-  ((${#files[@]})) || return 0
-  printf '%s\n' "${files[@]}" | write_state "$TRIAL/hidden"
+  local file mounts=()
+  for file in $(changed_files | grep ^/etc/modprobe.d/ || true); do
+    make_directory /etc/modprobe.d
+    [[ -e $file.$OLD_SUFFIX ]] || { cat "$file" 2>/dev/null || true; } | write_state "$file.$OLD_SUFFIX"
+  done
+  for file in /etc/modprobe.d/*."$OLD_SUFFIX"; do mounts+=("ExecStart=-/bin/mount --bind $file ${file%.*}"); done
+  ((${#mounts[@]})) || return 0
   printf '%s\n' '# Managed by NodeWright. It is removed after the trial boot.' '[Unit]' 'Description=Hide module settings that failed their trial boot' \
     DefaultDependencies=no 'ConditionKernelCommandLine=!nodewright.trial' 'Before=systemd-modules-load.service systemd-udev-trigger.service' \
-    '[Service]' Type=oneshot "${files[@]/#/ExecStart=-/bin/mount --bind /dev/null }" | write_state "$UNITS/$TRIAL_UNIT"
+    '[Service]' Type=oneshot "${mounts[@]}" | write_state "$UNITS/$TRIAL_UNIT"
   make_directory "$UNITS/sysinit.target.wants"
   ln -sfn "../$TRIAL_UNIT" "$UNITS/sysinit.target.wants/"
 }
 
+# Records that the modules have loaded the old settings, or restoring those would ask for another reboot.
 unhide_trial_files() {
-  local file
-  [[ ! -e $TRIAL/hidden ]] || while read -r file; do [[ ! -c $file ]] || umount "$file"; done <"$TRIAL/hidden"
+  local old CLAIM
+  for old in /etc/modprobe.d/*."$OLD_SUFFIX"; do
+    [[ $old -ef ${old%.*} ]] || continue
+    select_claim file "${old%.*}"
+    [[ ! -s $CLAIM/reader ]] || OWNER=trial record_loaded "${old%.*}" "$(<"$CLAIM/reader")"
+    umount "${old%.*}"
+  done
 }
 
 boot_differences() {
@@ -148,7 +159,8 @@ close_unused_trial() {
   [[ ! -e $TRIAL/initramfs ]] || schedule update-initramfs
   if uses_grubby; then close_grubby_trial; else schedule update-grub; fi
   [[ ! -e $TRIAL/new-kernel ]] || make_default_kernel "$(<"$TRIAL/new-kernel")"
-  rm -f "$TRIAL_GENERATOR" "$TRIAL_DEFAULTS" "$TRIAL_INITRAMFS" "$UNITS"/{,sysinit.target.wants/}"$TRIAL_UNIT"
+  rm -f "$TRIAL_GENERATOR" "$TRIAL_DEFAULTS" "$TRIAL_INITRAMFS" "$UNITS"/{,sysinit.target.wants/}"$TRIAL_UNIT" /etc/modprobe.d/*."$OLD_SUFFIX"
+  remove_directory /etc/modprobe.d
   remove_directory "$UNITS/sysinit.target.wants"
   remove_directory "${TRIAL_DEFAULTS%/*}"
   rm -rf "$TRIAL"

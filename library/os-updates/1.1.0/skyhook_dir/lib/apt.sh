@@ -23,6 +23,8 @@ finish_interrupted() {
   # Only apt can fetch what was not unpacked completely, or a corrected version. A corrected kernel
   # comes with its metapackage, or with the DKMS module that did not build.
   write_holds || return
+  # Given any package names, apt no longer adds a missing dependency.
+  if logged apt_with_holds --fix-broken install && ! interrupted; then return; fi
   mapfile -t broken < <(dpkg-query --show --showformat '${db:Status-Status} ${binary:Package}\n' | sed -nE 's/^(half-\S+|unpacked) //p; s/^installed (.*-dkms.*)/\1/p')
   logged keeping_marks apt_with_holds --fix-broken --only-upgrade install "${broken[@]}" && ! interrupted
 }
@@ -109,6 +111,13 @@ listed_versions() {
 }
 
 versions() { package_lists '' | listed_versions; }
+
+# Prints the versions of installed packages that the pin or `security` rules out.
+unselected_versions() {
+  versions | named_in <(installed) >"$WORK/versions"
+  [[ -z $PIN ]] || outside_pin <"$WORK/versions"
+  [[ $UPDATES == all ]] || grep -vxFf <(security_lists | listed_versions) "$WORK/versions" || true
+}
 
 require_security_source() {
   # A source without packages has no list.

@@ -50,6 +50,17 @@ release_boot_loader() {
   run_host uninstall
 }
 
+# Without this package, the default lasts until update-grub finds another newest kernel. grubby does that by itself.
+expire_default_kernel() {
+  local file=/etc/default/grub.d/zzz-nodewright-kernel.cfg newest='ls -v /boot/vmlinuz-* | tail -n 1'
+  [[ -e $file ]] || return 0
+  write_state "$file" <<EOF
+# Left by NodeWright, to skip the newest kernel. It removes itself once that is no longer the newest.
+[ -d ${OWN_STATE%/*} ] || [ "\$($newest)" = '$(sh -c "$newest")' ] || { rm -f $file; return 0; }
+$(grep -E '^\w+=' "$file")
+EOF
+}
+
 boot_is_prepared() {
   local next
   next=$(next_kernel)

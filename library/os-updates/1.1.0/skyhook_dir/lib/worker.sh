@@ -68,13 +68,23 @@ remove_unused_kernels() {
   ((${#unused[@]} == 0)) || remove_packages "${unused[@]}" || warn "could not remove the unused ${unused[*]}"
 }
 
+# Only a host that would otherwise stay broken gets a version that the round or `updates` rules out.
+finish_with_any_version() {
+  [[ -s $WORK/skipped ]] || return
+  : >"$WORK/skipped"
+  say 'the selected versions do not repair it, so any later version is tried'
+  finish_interrupted
+}
+
 # A full /boot may be why it was interrupted.
 recover() {
   say 'finishing an interrupted dpkg run'
   installed >"$WORK/before"
   [[ $(unfinished_packages) != *linux-image* ]] || keep_running_kernel
-  finish_interrupted || { remove_unused_kernels && finish_interrupted; } ||
+  unselected_versions >"$WORK/skipped"
+  finish_interrupted || { remove_unused_kernels && finish_interrupted; } || finish_with_any_version ||
     fail 'an interrupted dpkg run cannot be finished' 'a retry installs a corrected version once there is one'
+  : >"$WORK/skipped"
   installed | awk 'FILENAME == ARGV[1] { old[$1] = $2; next } old[$1] "" != $2 "" { print $1, (old[$1] == "" ? "-" : old[$1]), $2 }' \
     "$WORK/before" - >"$WORK/corrected"
   record "$WORK/corrected"

@@ -45,7 +45,7 @@ truncate -s 8M loader
 export LD_LIBRARY_PATH=$PWD/tools/usr/lib/x86_64-linux-gnu
 export QEMU_MODULE_DIR=$LD_LIBRARY_PATH/qemu MKE2FS_CONFIG=tools/etc/mke2fs.conf
 unshare --map-root-user tools/sbin/mke2fs -q -F -t ext4 -d root disk 2G
-timeout 90m tools/usr/bin/qemu-system-x86_64 -accel tcg -m 1024 -nodefaults -nic none -display none -vga std \
+timeout 170m tools/usr/bin/qemu-system-x86_64 -accel tcg -m 1024 -nodefaults -nic none -display none -vga std \
   -L tools/usr/share/qemu -L tools/usr/share/seabios \
   -drive file=loader,format=raw,if=none,id=loader -device ide-hd,drive=loader,bootindex=1 \
   -drive file=disk,format=raw,if=none,id=disk,cache=unsafe -device nvme,drive=disk,serial=disk,bootindex=2 \

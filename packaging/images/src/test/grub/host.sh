@@ -264,7 +264,7 @@ they_become_permanent_without_a_further_stage() {
 }
 
 a_trial_boot_panics() {
-  configure host revert-after 1m module_options.conf 'options loop max_part=3' blacklist.conf nbd grub.conf 'nosmt init=/bin/false'
+  configure host revert-after 1m module_options.conf 'options loop max_part=7 max_loop=9' blacklist.conf nbd grub.conf 'nosmt init=/bin/false'
   roll_out host
   will_reboot
 }
@@ -273,6 +273,7 @@ the_next_boot_has_neither_its_arguments_nor_its_module_settings() {
   rebooted_once
   has_argument nosmt
   journalctl -b -t systemd-modules-load | grep -q "Inserted module 'nbd'"
+  test "$(</sys/module/loop/parameters/max_part)" = 3
   eventually is_unwatched
   fails grep -r nbd /etc/modprobe.d
   fails grep modprobe.d /proc/mounts

@@ -29,6 +29,13 @@ test_a_runtime_that_starts_no_pod_is_reverted() {
   grep -q 'containerd starts no pod (failed to get sandbox image' /output
 }
 
+test_a_runtime_that_answers_slowly_reverts_nothing() {
+  change_with_containerd
+  stub timeout '[[ $2 != ctr ]] || (($1 > 60)) || exit 124' 'exec /usr/bin/timeout "$@"' # as if ctr took a minute
+  run_watchdog
+  fails test -e /var/lib/nodewright/host/reverted/test_tuning
+}
+
 test_one_broken_pod_and_a_late_pod_network_revert_nothing() {
   change_with_containerd
   for pod in a b c; do

@@ -183,3 +183,33 @@ test_a_kernel_needs_the_extra_modules_that_are_loaded() {
   touch "/boot/vmlinuz-$(release 2)"
   fails config 'loaded now: ib_ipoib'
 }
+
+test_a_recovery_takes_another_source_only_if_it_must() {
+  preinstall app tool-dkms
+  SCRIPT=false publish security app 2
+  fails config 'could not install'
+  publish security app 3
+  publish main app 4
+  publish main tool-dkms 2
+  configure
+  has app=3 tool-dkms=1
+  SCRIPT=false publish security app 5
+  fails config 'could not install'
+  publish main app 6
+  configure
+  has app=6
+}
+
+test_after_an_uninstall_a_failed_kernel_is_skipped_only_until_the_next() {
+  local defaults=/etc/default/grub.d/zzz-nodewright-kernel.cfg
+  boot "$(release 1)"
+  set_key updates none
+  configure
+  touch /boot/vmlinuz-{"$(release 1)","$(release 2)"}
+  install -D <(release 1) "/var/lib/nodewright/host/claims/kernel/default/owners/$(ls /var/lib/nodewright/os-updates)"
+  install -D <(echo GRUB_DEFAULT=old) $defaults
+  step uninstall
+  [[ $(sh -ec ". $defaults; echo \$GRUB_DEFAULT") == old ]]
+  touch "/boot/vmlinuz-$(release 10)"
+  [[ -z $(sh -ec ". $defaults; echo \$GRUB_DEFAULT") && ! -e $defaults ]]
+}

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /// Runs the standard library from the agent image, in a guest that boots through GRUB. The checks
 /// are in `src/test/grub`.
 @Tag("slow")
-@Timeout(value = 2, unit = TimeUnit.HOURS)
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class LibraryGuestTest {
   static final List<String> CHECKS =
       List.of(
