@@ -263,6 +263,8 @@ public final class Fixtures {
     private final List<Toleration> tolerations = new ArrayList<>();
     private final SortedMap<String, PackageSpec> packages = new TreeMap<>();
 
+    private boolean rebootRequest;
+
     NodeWrightBuilder(String name) {
       this.name = name;
     }
@@ -417,6 +419,11 @@ public final class Fixtures {
       return this;
     }
 
+    public NodeWrightBuilder rebootRequest() {
+      rebootRequest = true;
+      return this;
+    }
+
     public NodeWrightView build() {
       NodeWrightSpec spec =
           new NodeWrightSpec(
@@ -436,19 +443,20 @@ public final class Fixtures {
               packages,
               rollout);
       return new NodeWrightView(
-          name,
-          "uid-" + name,
-          "1",
-          1,
-          START,
-          paused,
-          disabled,
-          false,
-          false,
-          "",
-          spec,
-          List.of(),
-          PublishedStatus.NONE);
+              name,
+              "uid-" + name,
+              "1",
+              1,
+              START,
+              paused,
+              disabled,
+              false,
+              false,
+              "",
+              spec,
+              List.of(),
+              PublishedStatus.NONE)
+          .toBuilder().rebootRequest(rebootRequest).build();
     }
   }
 }

@@ -14,6 +14,7 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -300,5 +301,62 @@ class UpdateRoundsTest extends InspectionFixture {
     fleet.health("p", HealthFacts.PASSING);
     runFor(Duration.ofMinutes(70));
     assertVersions(1, 1, 3, 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"training", "web"})
+  void aNodeWhoseUpdatesAwaitItsDrainHoldsNoLaterRound(String kind) {
+    blockFirstNodeForOneRound(kind);
+    hosts.publish();
+    runFor(INTERVAL.multipliedBy(2));
+    assertEquals(List.of(1, 3), List.of(hosts.version("n1"), hosts.version("n2")));
+    fleet.pods().gone("job");
+    runFor(INTERVAL);
+    assertEquals(3, hosts.version("n1"));
+  }
+
+  @Test
+  void aNodeIsNotDrainedForARoundThatItHasHad() {
+    blockFirstNodeForOneRound("training");
+    fleet.pods().add(PodBuilder.aPod("slow").on("n2")).guardedBy("slow", "no spare replica");
+    hosts.publish();
+    runFor(INTERVAL.multipliedBy(2));
+    fleet.pods().gone("job").gone("slow");
+    runFor(INTERVAL.multipliedBy(2));
+    assertEquals(3, hosts.version("n2"));
+    assertEquals(2, Collections.frequency(cordons(), "n2"));
+  }
+
+  private void blockFirstNodeForOneRound(String kind) {
+    install(
+        updates()
+            .budget(new Budget.Count(2))
+            .scheduling(new Scheduling(true, false, ""))
+            .protecting("kind", "training"));
+    fleet.deleteNode("n3").deleteNode("n4");
+    hosts.drainAlways();
+    fleet
+        .pods()
+        .add(PodBuilder.aPod("job").label("kind", kind))
+        .guardedBy("job", "no spare replica");
+    hosts.publish();
+    runFor(INTERVAL);
+  }
+
+  @Test
+  void aRebootRequestWaitsForThePodsThatOtherNodeWrightsProtect() {
+    install(updates().protecting("kind", "training"));
+    fleet.pods().add(PodBuilder.aPod("job").label("kind", "training"));
+    fleet
+        .nodeWright(
+            aNodeWright("zz")
+                .rebootRequest()
+                .with(aPackage("reboot", "1.0.0").interrupt(Interrupt.Type.REBOOT)))
+        .runToCompletion();
+    assertEquals(List.of(), fleet.pods().calls());
+    assertEquals(3, hosts.reboots().size());
+    fleet.pods().gone("job");
+    fleet.runToCompletion();
+    assertRebootedOnce();
   }
 }

@@ -23,6 +23,11 @@ final class UpdatingHosts {
   private final List<String> reboots = new ArrayList<>();
   private int published = 1;
   private int kernel;
+  private boolean drainAlways;
+
+  void drainAlways() {
+    drainAlways = true;
+  }
 
   void publish() {
     published++;
@@ -79,11 +84,12 @@ final class UpdatingHosts {
     boolean reboot = needReboot.contains(node);
     boolean pending = allowed(pins.getOrDefault(key, "")) > version(node);
     String pin = "\n  nodewright.pin=" + installed.getOrDefault(node, UpdateReport.NOTHING);
+    String install = drainAlways && pending ? "drain" : "live";
     String result =
         switch (key.inspection()) {
           case PREFLIGHT, NONE -> "valid";
           case NEEDS_INTERRUPT ->
-              (reboot && !pending && installed.containsKey(node) ? "interrupt" : "live") + pin;
+              (reboot && !pending && installed.containsKey(node) ? "interrupt" : install) + pin;
           case STILL_NEEDS_INTERRUPT -> (reboot ? "interrupt" : "live") + pin;
           case RECHECK ->
               (reboot || pending ? "outdated" : "clean")

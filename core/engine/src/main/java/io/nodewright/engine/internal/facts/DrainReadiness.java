@@ -22,7 +22,7 @@ import io.nodewright.engine.lifecycle.NextStage;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,14 +114,26 @@ public final class DrainReadiness {
 
   /// The pods matching `podNonInterruptLabels`, which must finish before the node is drained.
   public List<PodRef> heldBy() {
-    LabelSelector selector = context.view().spec().protectedPods();
-    if (!needed() || selector.empty()) {
+    if (!needed() || !context.protectsPods()) {
       return List.of();
     }
     List<PodView> pods = new ArrayList<>(pods());
     watchedProtectedPods()
         .ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
-    return ProtectedPods.holding(selector, pods);
+    return protectors()
+        .flatMap(each -> ProtectedPods.holding(each.spec().protectedPods(), pods).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// A reboot request has no manifest in which to protect pods, so those of the node's NodeWrights
+  /// apply.
+  private Stream<NodeWrightView> protectors() {
+    return context.view().rebootRequest()
+        ? context.snapshot().nodeWrights().values().stream()
+            .filter(each -> each.spec().nodeSelector().matches(node.node().labels()))
+        : Stream.of(context.view());
   }
 
   /// The node's progress towards being drained, computed on first use.

@@ -206,13 +206,17 @@ public final class ReconcileContext {
         && refusedOn.isEmpty()
         && staleMetadata.isEmpty()
         && !settings().reapplyOnReboot()
-        && view().spec().protectedPods().empty()
+        && !protectsPods()
         && taintRules.noneRequired();
+  }
+
+  boolean protectsPods() {
+    return !view.spec().protectedPods().empty() || view.rebootRequest();
   }
 
   /// Whether the snapshot has pods on the node that `podNonInterruptLabels` could match.
   boolean mayHaveProtectedPods(String node) {
-    if (!mayInterrupt() || view().spec().protectedPods().empty()) {
+    if (!mayInterrupt() || !protectsPods()) {
       return false;
     }
     PodsSeen.Guarded guarded = snapshot.pods().guarded().get(name());

@@ -49,9 +49,12 @@ public final class UpdateRounds {
             .orElse(Instant.EPOCH);
     lastActive = latest;
     nodes.forEach(node -> node.packages().values().forEach(spec -> observe(node, spec)));
-    for (NodeContext node : nodes) {
+    List<NodeContext> due =
+        nodes.stream().filter(node -> work(node) != Work.NONE && mayProceed(node)).toList();
+    List<NodeContext> moving = due.stream().filter(node -> !stuck(node)).toList();
+    for (NodeContext node : moving.isEmpty() ? due : moving) {
       Work work = work(node);
-      if (work != Work.NONE && work.compareTo(leading) <= 0 && mayProceed(node)) {
+      if (work.compareTo(leading) <= 0) {
         Instant own = roundOf(node);
         if (work != leading || own.isBefore(round)) {
           round = own;
@@ -60,6 +63,12 @@ public final class UpdateRounds {
         }
       }
     }
+    // An earlier round would have nothing to install on a node that is being drained for the next.
+    round =
+        due.stream()
+            .filter(node -> node.record().cordons() && work(node) == Work.DRAINED_UPDATES)
+            .map(this::roundOf)
+            .reduce(round, (one, other) -> other.isAfter(one) ? other : one);
   }
 
   private void observe(NodeContext node, PackageSpec spec) {
@@ -73,6 +82,19 @@ public final class UpdateRounds {
       latestPinned |= installs && !node.ignored();
       latestWithdrawn |= UpdateReport.NOTHING.equals(pin);
     }
+  }
+
+  /// A node whose pods do not leave holds a round for one recheck interval, and then joins a later
+  /// one.
+  private boolean stuck(NodeContext node) {
+    return routine(node)
+            .allMatch(
+                spec ->
+                    RoutineRepairs.awaitsDrain(node, spec)
+                        && node.context()
+                            .now()
+                            .isAfter(lastActive.plus(spec.inspection().recheckEvery())))
+        && !(node.record().drainBlocked().isEmpty() && node.drain().heldBy().isEmpty());
   }
 
   private static boolean mayProceed(NodeContext node) {
