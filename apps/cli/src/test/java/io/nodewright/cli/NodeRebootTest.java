@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +49,11 @@ class NodeRebootTest {
         () -> cluster.run("explain", "node-0").out().contains("MaintenancePolicy all"));
     assertEquals(List.of(0, 0, 0), reboots());
 
+    CompletableFuture<String> second =
+        CompletableFuture.supplyAsync(() -> reboot(0, "node-0 node-1"));
     cluster.apply(POLICY.formatted(1));
     assertContains(reboot(0, "node-0 node-1"), "Rebooted");
+    assertContains(second.join(), "Rebooted");
     assertEquals(List.of(1, 1, 0), reboots());
     Await.until(
         "the request is gone",

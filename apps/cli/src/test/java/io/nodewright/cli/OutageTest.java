@@ -86,6 +86,20 @@ class OutageTest {
   }
 
   @Test
+  void waitRetriesA403ForNodesThatItCouldRead() {
+    cluster.answers(TUNE, status("waiting"));
+    cluster.answers(NODES, items());
+    try (BackgroundCommand wait = start("wait tune")) {
+      wait.awaitText("nodes complete");
+      cluster.refuses(NODES, 403, "RBAC is not loaded");
+      cluster.answers(TUNE, status("complete"));
+      wait.awaitText("RBAC is not loaded; the output is stale");
+      cluster.answers(NODES, items());
+      assertEquals(0, wait.awaitExit().code());
+    }
+  }
+
+  @Test
   void watchListsAgainAfterABrokenEvent() {
     cluster.answersInSequence(
         NODES,

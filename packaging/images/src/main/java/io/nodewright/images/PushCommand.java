@@ -72,7 +72,7 @@ final class PushCommand implements Callable<Integer> {
                 new ImagePusher(
                     to,
                     program.name(),
-                    new RegistryLogins(System.getenv()).find(to, program.name()))));
+                    new RegistryLogins(System.getenv(), this::warn).find(to, program.name()))));
       }
     }
     if (uploads.isEmpty()) {

@@ -44,7 +44,7 @@ final class ImageFlags {
           "invalid --platform \"%s\": expected one platform, such as linux/amd64 or linux/arm64"
               .formatted(platform));
     }
-    RegistryLogins logins = new RegistryLogins(context.environment());
+    RegistryLogins logins = new RegistryLogins(context.environment(), context.console()::warning);
     return BaseImage.parse(
             base,
             image ->

@@ -73,7 +73,8 @@ public final class PushCommand implements Callable<Integer> {
           new ImagePusher(
               registry,
               as.name(),
-              new RegistryLogins(context.environment()).find(registry, as.name()));
+              new RegistryLogins(context.environment(), context.console()::warning)
+                  .find(registry, as.name()));
       push.push(images, as.tag());
       uploads = push.uploads();
     }

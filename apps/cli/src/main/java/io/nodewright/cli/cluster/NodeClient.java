@@ -9,6 +9,7 @@ import io.nodewright.api.node.PatchOperation;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,6 +74,14 @@ public final class NodeClient {
         return new ListResult(nodes, page.version(), selector);
       }
     }
+  }
+
+  /// Fails unless the user may read these nodes or, without any, list all.
+  public void requireReadable(List<String> names) {
+    if (names.isEmpty()) {
+      api.get(PATH + "?limit=1");
+    }
+    names.forEach(name -> api.get(path(name)));
   }
 
   public void names(Consumer<String> each) {

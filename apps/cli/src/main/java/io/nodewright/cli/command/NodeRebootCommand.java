@@ -1,5 +1,6 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.internal.edit.Lookup;
 import io.nodewright.api.internal.edit.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
@@ -85,7 +86,7 @@ final class NodeRebootCommand implements Callable<Integer> {
         .filter(NodeRebootCommand::finished)
         .forEach(each -> session.nodeWrights().delete(each.name()));
     session.console().info("To cancel, run kubectl delete nodewright " + name);
-    new WaitCommand(session, timeout).await(name, Status.COMPLETE, limit);
+    await(name, nodes, limit);
     session.nodeWrights().delete(name);
     if (session.format().machineReadable()) {
       ObjectNode result = JsonYamlPrinter.object();
@@ -95,6 +96,27 @@ final class NodeRebootCommand implements Callable<Integer> {
       session.console().result("Rebooted " + NodeNames.counted(names));
     }
     return 0;
+  }
+
+  /// Another invocation may delete the request as soon as it is complete.
+  private void await(String name, List<NodeView> nodes, Duration limit) {
+    try {
+      new WaitCommand(session, timeout).await(name, Status.COMPLETE, limit);
+    } catch (Failure e) {
+      if (!(session.nodeWrights().lookUp(name) instanceof Lookup.NotFound)) {
+        throw e;
+      }
+      List<String> left =
+          nodes.stream()
+              .filter(node -> session.nodes().view(node.name()).bootId().equals(node.bootId()))
+              .map(NodeView::name)
+              .toList();
+      if (!left.isEmpty()) {
+        throw new Failure(
+            "nodewright \"%s\" was deleted; no reboot was seen for %s"
+                .formatted(name, NodeNames.counted(left)));
+      }
+    }
   }
 
   private String create(ObjectNode request, List<String> nodes) {

@@ -46,6 +46,7 @@ final class WaitCommand implements Callable<Integer> {
 
   private final Session session;
   private String lastProgress = "";
+  private boolean nodesWereReadable;
 
   @Option(
       names = "--for",
@@ -96,7 +97,6 @@ final class WaitCommand implements Callable<Integer> {
     Outage outage = new Outage(session.console());
     NodeWrightView now = null;
     while (true) {
-      boolean expired;
       String details;
       try {
         now = now == null ? session.nodeWrights().get(name) : session.nodeWrights().getAgain(name);
@@ -105,7 +105,6 @@ final class WaitCommand implements Callable<Integer> {
         if (done) {
           return;
         }
-        expired = !limit.isZero() && System.nanoTime() - end > 0;
         if (status == Status.COMPLETE && nodes.isEmpty()) {
           timeLeft.update();
         }
@@ -114,11 +113,10 @@ final class WaitCommand implements Callable<Integer> {
         if (now == null) {
           throw e; // more likely a wrong kubeconfig than an outage
         }
-        expired = !limit.isZero() && System.nanoTime() - end > 0;
         outage.failed(e);
         details = "the current status is unknown: " + e.line();
       }
-      if (expired) {
+      if (!limit.isZero() && System.nanoTime() - end > 0) {
         throw new Failure("timed out after %s; %s".formatted(timeout.text(), details));
       }
       pause(outage.delay(POLL_INTERVAL));
@@ -130,8 +128,12 @@ final class WaitCommand implements Callable<Integer> {
     if (status == Status.COMPLETE) {
       failIfRolledBack(now);
     }
-    if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
-      return true;
+    if (reached(now, status)) {
+      if (status != Status.COMPLETE || nodesAgree(now)) {
+        return true;
+      }
+    } else if (status == Status.COMPLETE && lastProgress.isEmpty()) {
+      probeNodes();
     }
     if (lastProgress.isEmpty()) {
       requireNodes(now);
@@ -250,17 +252,31 @@ final class WaitCommand implements Callable<Integer> {
           nodes.isEmpty()
               ? session.nodes().list().byName().values().stream()
               : nodes.stream().flatMap(name -> session.nodes().find(name).stream());
-      return chosen
-          .filter(node -> nodeWright.spec().nodeSelector().matches(node.labels()))
-          .filter(NodeSummary::linux)
-          .allMatch(
-              node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
+      boolean agree =
+          chosen
+              .filter(node -> nodeWright.spec().nodeSelector().matches(node.labels()))
+              .filter(NodeSummary::linux)
+              .allMatch(
+                  node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
+      nodesWereReadable = true;
+      return agree;
     } catch (ApiFailure e) {
-      if (e.temporary()) {
+      if (e.temporary() || nodesWereReadable) {
         throw e;
       }
       session.console().detail(e.line()); // the user may not read nodes, so trust the status
       return true;
+    }
+  }
+
+  /// A starting API server also answers with 403, so this finds out early whether the user may read
+  /// nodes.
+  private void probeNodes() {
+    try {
+      session.nodes().requireReadable(nodes);
+      nodesWereReadable = true;
+    } catch (ApiFailure e) {
+      session.console().detail(e.line());
     }
   }
 

@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Finds the credentials that `docker login`, `podman login` or `skopeo login` stored.
-public record RegistryLogins(Map<String, String> environment) {
+public record RegistryLogins(Map<String, String> environment, Consumer<String> warnings) {
 
-  /// The first login for image `name`, in Docker's file and then in Podman's.
-  ///
-  /// @throws IOException if there is none, and a file was malformed or a credential helper failed
+  /// The first login for image `name`, in `REGISTRY_AUTH_FILE`, Docker's file, or Podman's. A
+  /// malformed file or a failed credential helper only draws a warning, because the registry may
+  /// need no login.
   public Credentials find(Registry registry, String name) throws IOException {
     List<IOException> failures = new ArrayList<>();
     for (Path file : files()) {
@@ -29,16 +30,15 @@ public record RegistryLogins(Map<String, String> environment) {
         failures.add(e); // the remains of an uninstalled Docker must not hide Podman's login
       }
     }
-    if (!failures.isEmpty()) {
-      throw failures.getFirst();
-    }
+    failures.forEach(e -> warnings.accept("continuing without a login: " + e.getMessage()));
     return Credentials.NONE;
   }
 
   private List<Path> files() throws IOException {
     ConfigDirectories user = new ConfigDirectories(environment);
-    List<Path> files = new ArrayList<>(List.of(user.docker().resolve("config.json")));
+    List<Path> files = new ArrayList<>();
     user.variable("REGISTRY_AUTH_FILE").ifPresent(files::add);
+    files.add(user.docker().resolve("config.json"));
     Optional<Path> runtime = user.variable("XDG_RUNTIME_DIR");
     Path process = Path.of("/proc/self");
     if (runtime.isPresent()) {

@@ -1,13 +1,13 @@
 package io.nodewright.oci.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +26,7 @@ class RegistryLoginsTest {
   private static final String PODMAN = ".config/containers/auth.json";
 
   private final Path home;
+  private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> environment = new HashMap<>();
 
   RegistryLoginsTest(@TempDir Path home) {
@@ -64,6 +65,13 @@ class RegistryLoginsTest {
   }
 
   @Test
+  void anExplicitFileBeatsDockers() throws IOException {
+    write(DOCKER, "{" + auths("r.example/team") + "}");
+    environment.put("REGISTRY_AUTH_FILE", write("x", "{" + auths("r.example") + "}").toString());
+    assertEquals("r.example", user("r.example"));
+  }
+
+  @Test
   void base64MayHaveLineBreaks() throws IOException {
     write(DOCKER, "{\"auths\":{\"r.example\":{\"auth\":\"YWxpY2U6\\r\\ncw==\\n\"}}}");
     assertEquals("alice", user("r.example"));
@@ -93,16 +101,18 @@ class RegistryLoginsTest {
   void aFailingHelperIsReportedUnlessPodmanHasALogin(String script, String reason)
       throws IOException {
     helper(script);
-    String error = assertThrows(IOException.class, () -> user("r.example")).toString();
+    assertEquals("", user("r.example"));
+    String error = warnings.removeFirst();
     assertTrue(
         error.contains(reason) && error.contains(DOCKER) && !error.contains("sesame"), error);
 
     write(PODMAN, "{" + auths("r.example/team") + "}");
     assertEquals("r.example/team", user("r.example"));
+    assertEquals(List.of(), warnings);
   }
 
   private String user(String host) throws IOException {
-    return new RegistryLogins(environment)
+    return new RegistryLogins(environment, warnings::add)
         .find(Registry.parse(host + "/team", false), "image")
         .user();
   }
