@@ -44,6 +44,8 @@ if [ ! -e /run/kernel ]; then
   mount -t tmpfs -o size=9m tmpfs /boot
   cp /srv/boot/* /boot
   ls /boot | sed -n 's/^vmlinuz-//p' | sort -V | tail -n 1 >/run/kernel
+  # A running image that is younger than the boot would count as replaced.
+  mount --bind /usr/bin/bash "/boot/vmlinuz-$(cat /run/kernel)"
 fi
 cat /run/kernel
 STUB

@@ -57,7 +57,8 @@ class YearOfUpdatesTest {
                 name, node -> node.editMetadata().addToLabels("pool", "workers").endMetadata()));
     cluster.apply(
         Files.readString(Path.of("../../docs/guides/os-updates.md")).split("```(yaml)?", -1)[1]);
-    assertEquals(0, cluster.run("wait", "os-updates").code());
+    CommandResult installed = cluster.run("wait", "os-updates");
+    assertEquals(0, installed.code(), installed::toString);
 
     for (int month = 1; month <= 12; month++) {
       round(month);
