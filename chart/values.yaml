@@ -218,6 +218,9 @@ notifications: []
 # Name of this cluster in notifications.
 clusterName: ""
 
+# Reject a NodeWright that has an interrupt, but neither an interruptionBudget nor a deploymentPolicy. A stored one is checked when its spec changes.
+requireBudget: false
+
 rbac:
   # Create a ClusterRole that can read NodeWrights, Skyhooks, DeploymentPolicies and MaintenancePolicies.
   createSkyhookViewerRole: false

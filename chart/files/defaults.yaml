@@ -124,6 +124,7 @@ metrics:
 
 notifications: []
 clusterName: ""
+requireBudget: false
 
 rbac:
   createSkyhookViewerRole: false

@@ -1,7 +1,14 @@
 {{/* The values, with this chart's defaults for keys that an older release lacks. */}}
 {{- define "nodewright.values" -}}
 {{- $defaults := .Files.Get "files/defaults.yaml" | fromYaml -}}
-{{- toYaml (mergeOverwrite $defaults (deepCopy .Values)) -}}
+{{- $values := mergeOverwrite $defaults (deepCopy .Values) -}}
+{{- /* Chart 0.21.0 had its version as the agent's default tag, which --reuse-values carries over. It lacked these two keys. */ -}}
+{{- $m := $values.controllerManager.manager -}}
+{{- $inherited := not (and (hasKey .Values "packagePods") (hasKey .Values "packagePolicy")) -}}
+{{- if and $inherited (eq (toString $m.agent.tag) "0.21.0") (ne (toString $m.image.tag) "0.21.0") -}}
+{{- $_ := set $m.agent "tag" "" -}}
+{{- end -}}
+{{- toYaml $values -}}
 {{- end -}}
 
 {{/*

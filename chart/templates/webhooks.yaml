@@ -48,5 +48,26 @@ webhooks:
     reinvocationPolicy: Never
     {{- end }}
   {{- end }}
+  {{- if eq $kind "Validating" }}
+  # This one only warns, so a deletion does not depend on the operator.
+  - name: warn-nodewright-deletion.nvidia.com
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        name: {{ $service | quote }}
+        namespace: {{ $.Release.Namespace | quote }}
+        path: /validate-nodewright-nvidia-com-v1alpha1-nodewright
+        port: {{ (first $v.webhookService.ports).port }}
+    rules:
+      - apiGroups: [nodewright.nvidia.com]
+        apiVersions: [v1alpha1]
+        operations: [DELETE]
+        resources: [nodewrights]
+        scope: "*"
+    failurePolicy: Ignore
+    matchPolicy: Equivalent
+    sideEffects: None
+    timeoutSeconds: 3
+  {{- end }}
 {{- end }}
 {{- end }}

@@ -456,7 +456,7 @@ spec:
                   x-kubernetes-validations:
                     - rule: "self.all(k, k.matches('^[a-z][-a-z0-9]{0,41}[a-z]$') || (oldSelf.hasValue() && k in oldSelf.value()))"
                       optionalOldSelf: true
-                      messageExpression: "'package name [' + self.filter(k, !k.matches('^[a-z][-a-z0-9]{0,41}[a-z]$'))[0] + '] is not valid. must match [^[a-z][-a-z0-9]{0,41}[a-z]$]'"
+                      messageExpression: "'package name [' + self.filter(k, !k.matches('^[a-z][-a-z0-9]{0,41}[a-z]$'))[0] + '] is not valid. must match [^[a-z][-a-z0-9]{0,41}[a-z]$]: use 2 to 43 lowercase letters, digits and hyphens, with a letter at each end'"
                       message: a package name is not valid
                     - rule: "self.all(k, self[k].version.matches('^v?(0|[1-9][0-9]*)([.](0|[1-9][0-9]*)([.](0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)([.](0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*)?([+][0-9a-zA-Z-]+([.][0-9a-zA-Z-]+)*)?)?)?$') || (oldSelf.hasValue() && k in oldSelf.value() && oldSelf.value()[k].version == self[k].version))"
                       optionalOldSelf: true

@@ -87,3 +87,17 @@ webhooks:
         operations: [CREATE, UPDATE]
         resources: [maintenancepolicies]
         scope: "*"
+  - name: warn-nodewright-deletion.nvidia.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Ignore
+    matchPolicy: Equivalent
+    timeoutSeconds: 3
+    clientConfig:
+      service: {name: ${service}, namespace: ${namespace}, path: /validate-nodewright-nvidia-com-v1alpha1-nodewright, port: 443}
+    rules:
+      - apiGroups: [nodewright.nvidia.com]
+        apiVersions: [v1alpha1]
+        operations: [DELETE]
+        resources: [nodewrights]
+        scope: "*"

@@ -324,7 +324,7 @@ schema:
             optionalOldSelf: true
             messageExpression: >-
               'package name [' + self.filter(k, !k.matches('^[a-z][-a-z0-9]{0,41}[a-z]$'))[0]
-              + '] is not valid. must match [^[a-z][-a-z0-9]{0,41}[a-z]$]'
+              + '] is not valid. must match [^[a-z][-a-z0-9]{0,41}[a-z]$]: use 2 to 43 lowercase letters, digits and hyphens, with a letter at each end'
             message: a package name is not valid
           - rule: >-
               self.all(k, self[k].version.matches('^v?(0|[1-9][0-9]*)([.](0|[1-9][0-9]*)([.](0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)([.](0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*)?([+][0-9a-zA-Z-]+([.][0-9a-zA-Z-]+)*)?)?)?$')

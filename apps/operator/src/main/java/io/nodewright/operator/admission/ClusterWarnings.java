@@ -2,6 +2,7 @@ package io.nodewright.operator.admission;
 
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.admission.GroupWarning;
+import io.nodewright.api.internal.ReachWarnings;
 import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -26,9 +27,15 @@ record ClusterWarnings(
             lookUps::maintenancePolicies,
             lookUps::deploymentPolicy);
     Callable<Optional<String>> warning = () -> rule.of(NodeWrightViews.of(nodeWright));
+    Callable<Optional<String>> reach =
+        () ->
+            ReachWarnings.of(
+                NodeWrightViews.of(nodeWright), rule.nodes(), lookUps::maintenancePolicies);
     Callable<Optional<String>> groups =
         () -> GroupWarning.of(NodeWrightViews.of(nodeWright), rule.nodes());
-    return bestEffort.results(List.of(warning, groups)).stream().flatMap(Optional::stream).toList();
+    return bestEffort.results(List.of(warning, reach, groups)).stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   List<String> ofPolicy(Guardrails spec) {

@@ -2,6 +2,7 @@ package io.nodewright.operator.admission;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.admission.Review;
+import io.nodewright.api.internal.SilenceProblems;
 import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
@@ -31,7 +32,7 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
         MaintenancePolicyView view =
             MaintenancePolicies.view(ObjectDecoder.read(request.object(), MaintenancePolicy.class));
         problems.addAll(view.problems());
-        problems.addAll(SilenceValidation.problems(view.spec().silence()));
+        problems.addAll(SilenceProblems.of(view.spec().silence()));
         ExpressionErrors errors = expressionErrors(view.spec(), request.oldObject());
         problems.addAll(errors.rejected());
         warnings.addAll(errors.tolerated());

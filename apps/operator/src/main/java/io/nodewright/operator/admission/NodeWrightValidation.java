@@ -5,6 +5,7 @@ import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.RecordedPackages;
 import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
+import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
 import java.util.function.Function;
@@ -23,7 +24,9 @@ record NodeWrightValidation(
   @Override
   public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
-      return AdmissionResponse.adding(List.of()); // the finalizer handles deletes
+      NodeWright stored = stored(request);
+      return AdmissionResponse.of(
+          NodeWrightRules.onDelete(NodeWrightViews.of(stored), recorded.apply(stored)));
     }
     NodeWright written;
     try {

@@ -20,8 +20,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +39,9 @@ class ClusterWarningsTest {
   private static final String POLICIES = GROUP + "maintenancepolicies";
   private static final String GPU_CHECK =
       "healthChecks: [{name: gpus, node: \"node.status.allocatable['gpu'] == '8'\"}]";
-  private static final String REBOOT =
+  private static final String UNBOUNDED =
       "packages: {grub: {version: 1.0.0, image: grub, interrupt: {type: reboot}}}";
+  private static final String REBOOT = "interruptionBudget: {count: 2}, " + UNBOUNDED;
   private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane: ''";
   private static final List<String> TWO_TOGETHER = List.of("two control-plane nodes .*");
 
@@ -155,7 +158,7 @@ class ClusterWarningsTest {
     assertLinesMatch(TWO_TOGETHER, accepted(nodeWrights, create(REBOOT)));
     assertLinesMatch(
         TWO_TOGETHER,
-        accepted(nodeWrights, update("interruptionBudget: {count: 1}, " + REBOOT, REBOOT)));
+        accepted(nodeWrights, update("interruptionBudget: {count: 1}, " + UNBOUNDED, REBOOT)));
 
     server.answers(POLICIES, yaml("items: [{metadata: {name: all}, spec: {}}]"));
     assertEquals(List.of(), accepted(nodeWrights, create(REBOOT)));
@@ -168,7 +171,7 @@ class ClusterWarningsTest {
         GROUP + "deploymentpolicies/fast",
         yaml("{metadata: {name: fast}, spec: {default: {budget: {count: 2}}}}"));
     assertLinesMatch(
-        TWO_TOGETHER, accepted(nodeWrights, create("deploymentPolicy: fast, " + REBOOT)));
+        TWO_TOGETHER, accepted(nodeWrights, create("deploymentPolicy: fast, " + UNBOUNDED)));
   }
 
   @ParameterizedTest
@@ -177,6 +180,58 @@ class ClusterWarningsTest {
     controlPlane();
     server.refuses(POLICIES, new StatusBuilder().withCode(code));
     assertEquals(expected, accepted(nodeWrights, create(REBOOT)).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      maxUnavailable: 1                                           | 0
+      topology: {key: zone}                                       | 0
+      soak: 1m                                                    | 1
+      maxUnavailable: 1, nodeSelector: {matchLabels: {pool: gpu}} | 1
+      """)
+  void anInterruptNeedsABudgetForEveryNode(String policy, int expected) {
+    node("a", "pool: gpu", 0);
+    node("b", "", 0);
+    server.answers(POLICIES, yaml("items: [{metadata: {name: p}, spec: {%s}}]".formatted(policy)));
+    assertLinesMatch(
+        Collections.nCopies(expected, "no budget .*"), accepted(nodeWrights, create(UNBOUNDED)));
+    assertEquals(List.of(), accepted(nodeWrights, create(REBOOT)));
+  }
+
+  @Test
+  void aSelectorThatMatchesNoKnownNodeGetsAWarning() {
+    AdmissionRequest typo = create("nodeSelectors: {matchLabels: {pool: gup}}");
+    assertEquals(List.of(), accepted(nodeWrights, typo));
+    node("a", "pool: gpu", 0);
+    assertLinesMatch(List.of("nodeSelectors matches no .*"), accepted(nodeWrights, typo));
+  }
+
+  @Test
+  void aPackageThatLeavesWithoutAnUninstallGetsAWarning() {
+    RecordedPackages recorded =
+        new RecordedPackages(
+            new TreeMap<>(
+                Map.of(
+                    "a",
+                    new RecordedPackages.OnNode.Packages(
+                        new TreeMap<>(Map.of("grub|1.0.0", true))))));
+    AdmissionWebhook installed =
+        new NodeWrightValidation(_ -> recorded, _ -> PolicyPresence.PRESENT, _ -> List.of());
+    List<String> stays = List.of("package \"grub\": its changes stay on the hosts; .*nodes: a.");
+    assertLinesMatch(stays, accepted(installed, update(REBOOT, "")));
+    assertLinesMatch(stays, accepted(installed, delete(REBOOT)));
+    assertEquals(List.of(), accepted(nodeWrights, delete(REBOOT)));
+    assertEquals(
+        List.of(),
+        accepted(
+            installed, delete(REBOOT.replace("image:", "uninstall: {enabled: true}, image:"))));
+  }
+
+  private static AdmissionRequest delete(String spec) {
+    return new AdmissionRequest("1", "DELETE", "x", MissingNode.getInstance(), object(spec));
   }
 
   private void controlPlane() {

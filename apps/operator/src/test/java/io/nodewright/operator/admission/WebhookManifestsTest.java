@@ -55,7 +55,10 @@ class WebhookManifestsTest {
                 + "deploymentpolicy [CREATE, UPDATE, DELETE] deploymentpolicies",
             "nw-validating-webhook validate-maintenancepolicy.nvidia.com ns/hooks/validate"
                 + PATH
-                + "maintenancepolicy [CREATE, UPDATE] maintenancepolicies"),
+                + "maintenancepolicy [CREATE, UPDATE] maintenancepolicies",
+            "nw-validating-webhook warn-nodewright-deletion.nvidia.com ns/hooks/validate"
+                + PATH
+                + "nodewright [DELETE] nodewrights"),
         entries);
   }
 

@@ -1,6 +1,7 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,6 +59,16 @@ public final class NodeWrightRules {
     return updated.getMetadata().getDeletionTimestamp() == null
         ? review(new NodeWrightWrite(stored, updated, context))
         : Review.ACCEPTED;
+  }
+
+  /// A deletion is always accepted. The warnings say what it leaves on the hosts.
+  public static Review onDelete(NodeWrightView stored, RecordedPackages recorded) {
+    return new Review(
+        "",
+        List.of(),
+        stored.spec().packages().values().stream()
+            .flatMap(each -> NodeWrightWarnings.staysOnHosts(each, recorded).stream())
+            .toList());
   }
 
   private static String prefix(NodeWrightWrite write) {

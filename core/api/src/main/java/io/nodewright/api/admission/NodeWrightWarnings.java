@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,23 @@ final class NodeWrightWarnings {
     warnings.rollbackTo();
     warnings.eachPackage(warnings::library);
     write.packagesAfter().values().forEach(warnings::untestedEdit);
+    write.packagesBefore().values().stream()
+        .filter(each -> !write.packages().containsKey(each.name()) && !write.rollsBack())
+        .forEach(
+            each -> staysOnHosts(each, write.context().recorded()).ifPresent(warnings.found::add));
     return warnings.found;
+  }
+
+  /// The warning for a package that leaves the cluster without an uninstall.
+  static Optional<Warning> staysOnHosts(PackageSpec spec, RecordedPackages recorded) {
+    List<String> nodes = recorded.nodesWith(spec.name());
+    return spec.uninstallEnabled() || nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Warning(
+                "W19",
+                "package \"%s\": its changes stay on the hosts; only a package that has uninstall.enabled is uninstalled (nodes: %s)"
+                    .formatted(spec.name(), NodeNameSummary.of(nodes))));
   }
 
   private interface PackageCheck {

@@ -46,7 +46,8 @@ final class PackageNameRules {
                 new Violation(
                     "V8",
                     "spec.packages." + key,
-                    "package name [%s] is not valid. must match [%s]".formatted(key, LEGAL)))
+                    "package name [%s] is not valid. must match [%s]: use 2 to 43 lowercase letters, digits and hyphens, with a letter at each end"
+                        .formatted(key, LEGAL)))
         .toList();
   }
 

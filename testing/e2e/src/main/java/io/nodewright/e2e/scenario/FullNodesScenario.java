@@ -45,6 +45,13 @@ public record FullNodesScenario(RealCluster cluster, Path readme) {
     }
     cluster.client().pods().inNamespace("default").withLabel("filler").delete();
     new NodeWrightClient(cluster).delete(NAME);
+    cluster.until(
+        "the NodeWright is gone",
+        TIMEOUT,
+        () -> !new NodeWrightClient(cluster).names().contains(NAME));
+    CheckFailedException.unless(
+        cluster.nodes().stream().noneMatch(node -> sysctls(node).contains("swappiness")),
+        "the deletion has left a sysctl");
     return "the edit drained only nodes without a pod slot, and rebooted none";
   }
 

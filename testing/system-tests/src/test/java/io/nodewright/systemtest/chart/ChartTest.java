@@ -492,6 +492,14 @@ class ChartTest {
     assertEquals(values, Helm.tree(Files.readString(Helm.CHART.resolve("files/defaults.yaml"))));
   }
 
+  @ParameterizedTest
+  @CsvSource({"packagePods=null, false", "clusterName=new, true"})
+  void onlyAnInheritedAgentTagIsDropped(String value, boolean kept) throws IOException {
+    List<String> values = List.of("--set=controllerManager.manager.agent.tag=0.21.0," + value);
+    assertEquals(
+        kept, helm.objects("nodewright", "ns", values).toString().contains("/agent:0.21.0"));
+  }
+
   @Test
   void theLegacyApiCanBeTurnedOff() throws IOException {
     List<JsonNode> objects =

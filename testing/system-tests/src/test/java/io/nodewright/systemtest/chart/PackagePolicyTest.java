@@ -29,7 +29,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The chart's `packagePolicy`, enforced by a real API server without the operator.
+/// The chart's `packagePolicy` and `requireBudget`, enforced by a real API server without the
+/// operator.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackagePolicyTest {
@@ -43,6 +44,7 @@ class PackagePolicyTest {
           "hook", ACCOUNTS + "nodewright:nodewright-skyhook-cleanup");
   private static final String VALUES =
       """
+      requireBudget: true
       packagePolicy:
         enabled: true
         deny:
@@ -71,6 +73,11 @@ class PackagePolicyTest {
       kind: NodeWright
       metadata: {name: denied}
       spec: {packages: {pkg: {version: 1.0.0, image: busybox}}}
+      ---
+      apiVersion: nodewright.nvidia.com/v1alpha1
+      kind: NodeWright
+      metadata: {name: unbounded}
+      spec: {packages: {pkg: {version: 1.0.0, image: r.test/tuning, interrupt: {type: reboot}}}}
       ---
       apiVersion: nodewright.nvidia.com/v1alpha1
       kind: NodeWright
@@ -125,7 +132,10 @@ class PackagePolicyTest {
         helm.template(
             "nodewright",
             "nodewright",
-            List.of("--values=" + values, "--show-only=templates/package-policy.yaml"));
+            List.of(
+                "--values=" + values,
+                "--show-only=templates/budget-policy.yaml",
+                "--show-only=templates/package-policy.yaml"));
     assertEquals("", policy.err());
     sandbox.apply(policy.out());
     Await.until(
@@ -233,6 +243,31 @@ class PackagePolicyTest {
             .mapToObj("p%dp: {version: 1.0.0, image: r.test/network}"::formatted)
             .collect(Collectors.joining(", "));
     assertRefusal(null, create("networker", "NodeWright", packages));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      metadata: {labels: {a: b}}                 |
+      spec: {priority: 1}                        | needs a budget
+      spec: {interruptionBudget: {}}             | needs a budget
+      spec: {interruptionBudget: {count: 1}}     |
+      spec: {interruptionBudget: {percent: 5}}   |
+      spec: {deploymentPolicy: slow}             |
+      spec: {packages: {pkg: {interrupt: null}}} |
+      spec: {packages: {pkg: {interrupt: null, configMap: {a: b}, configInterrupts: {a: {type: reboot}}}}} | needs a budget
+      """)
+  void anInterruptNeedsABudget(String patch, @Nullable String refusal) {
+    assertRefusal(
+        refusal,
+        send(
+            "dev",
+            "PATCH",
+            "nodewright.nvidia.com/v1alpha1/nodewrights/unbounded",
+            "application/merge-patch+json",
+            patch));
   }
 
   private static void assertRefusal(@Nullable String expected, String actual) {
