@@ -61,6 +61,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <commonmark.version>0.27.1</commonmark.version>
     <cel.version>0.15.0</cel.version>
+    <json-schema.version>3.0.9</json-schema.version>
     <diff-utils.version>4.18</diff-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>

@@ -262,4 +262,20 @@ class DiscoveryTest {
     """
         .formatted(version);
   }
+
+  @Test
+  void versionShowsTheAgentAndWarnsAboutANewerOperator() {
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
+      String deployment =
+          FakeApiServer.DEPLOYMENT
+              .formatted("nodewright", "operator:99.0.0")
+              .replace(
+                  "\"image\"",
+                  "\"env\":[{\"name\":\"AGENT_IMAGE\",\"value\":\"agent:1\"}],\"image\"");
+      cluster.answers(DEPLOYMENTS.formatted("nodewright"), "{\"items\":[" + deployment + "]}");
+      CommandResult result = cluster.run("version");
+      assertTrue(result.out().endsWith("NodeWright agent:\tagent:1\n"), result::out);
+      assertTrue(result.err().contains("(v99.0.0) is newer than this plugin"), result::err);
+    }
+  }
 }

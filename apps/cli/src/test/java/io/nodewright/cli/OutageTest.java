@@ -63,6 +63,19 @@ class OutageTest {
   }
 
   @Test
+  void soDoesRolloutStatusUnlessItDoesNotWatch() {
+    cluster.answers(NODES, items());
+    cluster.answers(TUNE, status("waiting"));
+    assertEquals(
+        "tune: waiting, 0/0 nodes complete\n",
+        cluster.run("rollout", "status", "tune", "--watch=false").out());
+    cluster.answersInSequence(TUNE, status("waiting"), "<html>", status("complete"));
+    assertEquals(
+        "tune: complete, 0/0 nodes complete\n",
+        cluster.run("rollout", "status", "-w", "tune").out());
+  }
+
+  @Test
   void waitTellsAGateways404FromADeletion() {
     cluster.answers(TUNE, status("waiting"));
     try (BackgroundCommand wait = start("wait tune")) {

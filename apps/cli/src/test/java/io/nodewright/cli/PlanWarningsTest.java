@@ -132,6 +132,20 @@ class PlanWarningsTest {
         run("wide").out().lines().toList());
   }
 
+  @Test
+  void hostPackagesConflictOnlyOnANodeThatTheyShare() throws IOException {
+    String spec =
+        "nodeSelectors: {matchLabels: {pool: %s}}, interruptionBudget: {count: 1}, packages: {host: {image: nodewright.internal/host, version: 1.1.0, configMap: {sysctl.conf: vm.swappiness=%d}}}";
+    add("NodeWright", "a", spec.formatted("main", 1));
+    add("NodeWright", "b", spec.formatted("main", 2));
+    add("NodeWright", "c", spec.formatted("other", 3));
+    assertLinesMatch(
+        List.of(
+            "a/host and b/host give different values to sysctl vm.swappiness, .*cp1.*",
+            "c: nodeSelectors matches no Linux node"),
+        plan().warnings());
+  }
+
   /// Adds an object to the input and returns it.
   private String add(String kind, String name, String spec) {
     input.add(

@@ -77,7 +77,10 @@ record UndoOnServerTest(PlanCluster cluster) {
         () -> cluster.run("rollout", "history", "only", "--revision", "1").code() == 0);
 
     assertContains(succeeds("rollout undo only --to-revision 1"), "already at revision 1");
-    assertContains(cluster.run("rollout", "undo", "only").err(), "no earlier revision");
+    assertContains(
+        cluster.run("rollout", "undo", "only").err(),
+        "no earlier revision",
+        "kubectl delete nodewright only");
 
     String id =
         RevisionId.of(

@@ -106,16 +106,19 @@ final class ConfigValidator {
   private List<Line> statements(String key) {
     List<Line> statements = new ArrayList<>();
     for (Line line : lines(key)) {
-      String text =
-          COMMENT
-              .matcher(line.text().replaceAll("[ \t\u00A0]+", " "))
-              .replaceFirst("")
-              .replaceAll("^ | \\z", "");
+      String text = statement(line.text());
       if (!text.isEmpty()) {
         statements.add(new Line(key, line.number(), text));
       }
     }
     return statements;
+  }
+
+  static String statement(String line) {
+    return COMMENT
+        .matcher(line.replaceAll("[ \t\u00A0]+", " "))
+        .replaceFirst("")
+        .replaceAll("^ | \\z", "");
   }
 
   private void checkStatement(Line line, ConfigKey known) {

@@ -60,6 +60,20 @@ public final class SensitiveForms {
     return withEncodings(parts, MIN_SETTING);
   }
 
+  /// Only what looks like a credential in a config file, for text whose purpose is to show that
+  /// file.
+  public static Stream<String> ofCredentials(String name, String value) {
+    return (CREDENTIAL.matcher(name).find() || value.contains("PRIVATE KEY")
+            ? lines(value)
+            : lines(value)
+                .flatMap(
+                    line ->
+                        Stream.concat(
+                            credentials(line),
+                            ARGUMENT.matcher(line).results().map(each -> each.group(1)))))
+        .filter(part -> part.length() >= MIN_SECRET);
+  }
+
   private static Stream<String> secretParts(String value) {
     return lines(value)
         // A key of YAML, such as `users:`.

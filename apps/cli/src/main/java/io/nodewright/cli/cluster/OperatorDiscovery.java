@@ -19,13 +19,15 @@ public final class OperatorDiscovery {
   private final ApiClient api;
   private final Console console;
   private final String given;
+  private final String pluginVersion;
   private @Nullable Location found;
 
   /// @param given the value of `--namespace`; empty if it was not set
-  public OperatorDiscovery(ApiClient api, Console console, String given) {
+  public OperatorDiscovery(ApiClient api, Console console, String given, String pluginVersion) {
     this.api = api;
     this.console = console;
     this.given = given;
+    this.pluginVersion = pluginVersion;
   }
 
   private record Location(String namespace, List<OperatorDeployment> deployments) {}
@@ -57,12 +59,23 @@ public final class OperatorDiscovery {
     if (known == null) {
       known = discover();
       found = known;
+      known.deployments().stream().findFirst().ifPresent(this::warnIfNewer);
       console.detail(
           "operator namespace: "
               + known.namespace()
               + (known.deployments().isEmpty() ? " (no Deployment found)" : ""));
     }
     return known;
+  }
+
+  private void warnIfNewer(OperatorDeployment operator) {
+    if (OperatorVersion.isVersion(pluginVersion)
+        && !operator.version().isEmpty()
+        && OperatorVersion.lower(pluginVersion, operator.version())) {
+      console.warning(
+          "the operator (%s) is newer than this plugin (%s), which may misread its state; upgrade the plugin"
+              .formatted(operator.version(), pluginVersion));
+    }
   }
 
   /// Uses `--namespace` if given; otherwise tries `nodewright`, `skyhook`, then all namespaces.

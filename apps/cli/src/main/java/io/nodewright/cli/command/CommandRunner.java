@@ -99,9 +99,11 @@ public final class CommandRunner {
       String kind = first.startsWith("-") ? "unknown flag: " : "unknown command ";
       String shown = first.startsWith("-") ? first : "\"" + first + "\"";
       List<String> close =
-          unmatched.getSuggestions().stream()
-              .filter(each -> each.charAt(0) == first.charAt(0))
-              .toList();
+          first.equals("status")
+              ? List.of("rollout status")
+              : unmatched.getSuggestions().stream()
+                  .filter(each -> each.charAt(0) == first.charAt(0))
+                  .toList();
       return kind + shown + (close.isEmpty() ? "" : "; did you mean " + close.getFirst() + "?");
     }
     return String.valueOf(e.getMessage()).replace('\n', ' ');

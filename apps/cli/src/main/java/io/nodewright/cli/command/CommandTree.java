@@ -60,6 +60,7 @@ public final class CommandTree {
     all.put("package", () -> packages(session, words));
     all.put("lifecycle", () -> verbs(session));
     all.put("rollout", () -> rollouts(session));
+    all.put("validate", () -> new CommandLine(new ValidateManifestsCommand(session)));
     all.put("plan", () -> new CommandLine(new PlanCommand(session)));
     all.put("explain", () -> new CommandLine(new ExplainCommand(session)));
     all.put("dashboard", () -> new CommandLine(new DashboardCommand(session)));
@@ -81,6 +82,7 @@ public final class CommandTree {
 
   private static CommandLine rollouts(Session session) {
     return new CommandLine(new CommandGroups.RolloutCommands(session))
+        .addSubcommand(new RolloutStatusCommand(session))
         .addSubcommand(new RolloutHistoryCommand(session))
         .addSubcommand(new RolloutUndoCommand(session))
         .addSubcommand(new RolloutApproveCommand(session))

@@ -113,6 +113,7 @@ final class Completion {
           "reset",
           "wait",
           "verify",
+          "rollout status",
           "rollout history",
           "rollout undo",
           "rollout approve",

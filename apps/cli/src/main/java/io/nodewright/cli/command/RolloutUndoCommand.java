@@ -14,6 +14,7 @@ import io.nodewright.cli.plan.PlanInput;
 import io.nodewright.cli.plan.PlanText;
 import io.nodewright.cli.plan.Planner;
 import io.nodewright.cli.rollout.GitOpsOwner;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -97,14 +98,27 @@ final class RolloutUndoCommand implements Callable<Integer> {
   private static RevisionView defaultTarget(NodeWrightView nodeWright, Revisions revisions) {
     return nodeWright
         .undoTarget(revisions)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    !nodeWright.annotations().automatic().from().isEmpty()
-                        ? "the revision that nodewright \"%s\" was rolled back to no longer exists; restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"
-                            .formatted(nodeWright.name())
-                        : "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
-                            .formatted(nodeWright.name())));
+        .orElseThrow(() -> new Failure(whyNoTarget(nodeWright, revisions)));
+  }
+
+  private static String whyNoTarget(NodeWrightView nodeWright, Revisions revisions) {
+    String name = nodeWright.name();
+    if (!nodeWright.annotations().automatic().from().isEmpty()) {
+      return "the revision that nodewright \"%s\" was rolled back to no longer exists; restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"
+          .formatted(name);
+    }
+    if (revisions.all().size() > 1) {
+      return "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
+          .formatted(name);
+    }
+    String staying =
+        nodeWright.spec().packages().values().stream()
+            .filter(each -> !each.uninstallEnabled())
+            .map(PackageSpec::name)
+            .collect(Collectors.joining(", "));
+    return "nodewright \"%1$s\" has no earlier revision; to uninstall its packages instead, %2$srun kubectl delete nodewright %1$s"
+        .formatted(
+            name, staying.isEmpty() ? "" : "set uninstall.enabled for " + staying + ", and then ");
   }
 
   private void apply(UndoEdit edit) {

@@ -142,7 +142,8 @@ public final class Session implements AutoCloseable {
     OperatorDiscovery known = operators;
     if (known == null) {
       known =
-          new OperatorDiscovery(apiWithoutPreflight(DEFAULT_TIMEOUT), console, flags.namespace());
+          new OperatorDiscovery(
+              apiWithoutPreflight(DEFAULT_TIMEOUT), console, flags.namespace(), build.version());
       operators = known;
     }
     return known;

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 @Command(
     name = "version",
-    description = "Print the plugin and operator versions.",
+    description = "Print the plugin and operator versions, and the agent image.",
     customSynopsis = "${ROOT-COMMAND-NAME} version [flags]",
     footer = {
       "",
@@ -75,11 +75,18 @@ final class VersionCommand implements Callable<Integer> {
           operator.error().isEmpty() ? operator.version() : "unknown (" + operator.error() + ")";
       session.console().result("NodeWright operator:\t" + shown);
     }
+    if (!operator.agent().isEmpty()) {
+      session.console().result("NodeWright agent:\t" + operator.agent());
+    }
     return 0;
   }
 
-  private record OperatorInfo(String version, String namespace, String error) {
-    private static final OperatorInfo NOT_REQUESTED = new OperatorInfo("", "", "");
+  private record OperatorInfo(String version, String namespace, String agent, String error) {
+    private static final OperatorInfo NOT_REQUESTED = unknown("");
+
+    static OperatorInfo unknown(String error) {
+      return new OperatorInfo("", "", "", error);
+    }
   }
 
   /// Looks up the operator's version. An operator that is missing, forbidden or unreachable is
@@ -91,16 +98,20 @@ final class VersionCommand implements Callable<Integer> {
     try {
       OperatorDeployment found = task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       return found.version().isEmpty()
-          ? new OperatorInfo(
-              "", "", "the operator's image in \"" + found.namespace() + "\" has no version")
-          : new OperatorInfo(found.version(), found.namespace(), "");
+          ? OperatorInfo.unknown(
+              "the operator's image in \"" + found.namespace() + "\" has no version")
+          : new OperatorInfo(
+              found.version(),
+              found.namespace(),
+              found.environment().getOrDefault("AGENT_IMAGE", ""),
+              "");
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Failure failure) {
-        return new OperatorInfo("", "", failure.line());
+        return OperatorInfo.unknown(failure.line());
       }
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
-      return new OperatorInfo("", "", "no response from the cluster within " + timeout);
+      return OperatorInfo.unknown("no response from the cluster within " + timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted");
@@ -121,6 +132,9 @@ final class VersionCommand implements Callable<Integer> {
       } else {
         found.put("error", operator.error());
       }
+    }
+    if (!operator.agent().isEmpty()) {
+      json.putObject("agent").put("image", operator.agent());
     }
     return json;
   }

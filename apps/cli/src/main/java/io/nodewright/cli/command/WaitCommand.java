@@ -150,7 +150,7 @@ final class WaitCommand implements Callable<Integer> {
     return false;
   }
 
-  private static String progress(NodeWrightView now) {
+  static String progress(NodeWrightView now) {
     return "%s: %s, %s nodes complete%s"
         .formatted(
             now.name(),

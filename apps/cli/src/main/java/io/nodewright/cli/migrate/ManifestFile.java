@@ -69,13 +69,16 @@ public record ManifestFile(String name, String text, Charset charset, boolean by
   ///
   /// @throws Failure if the text is not YAML
   public void forEachDocument(BiConsumer<String, JsonNode> action) {
+    forEachWithLines((lines, json) -> action.accept(lines.of("", 0), json));
+  }
+
+  /// Like [#forEachDocument], with the line of every field.
+  public void forEachWithLines(BiConsumer<FieldLines, JsonNode> action) {
     YamlEditor editor = new YamlEditor(displayName(), text);
     YamlToJson converter = new YamlToJson(editor);
     editor.forEachDocument(
-        document -> {
-          int line = document.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
-          action.accept(displayName() + ":" + line, converter.convert(document));
-        });
+        document ->
+            action.accept(new FieldLines(displayName(), document), converter.convert(document)));
   }
 
   public String displayName() {

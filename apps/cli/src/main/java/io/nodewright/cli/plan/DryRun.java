@@ -1,6 +1,7 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.admission.ControlPlaneWarning;
+import io.nodewright.api.internal.ReachWarnings;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
@@ -29,8 +30,9 @@ record DryRun(ApiClient api, PlanWarnings notices) {
               ? api.dryRunCreate(kind.path(), merged)
               : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);
       admitted.warnings().stream()
-          // Drop the control-plane warning: Planner redoes it with the manifests' own policies.
+          // Planner redoes these two with the manifests' own policies.
           .filter(warning -> !warning.startsWith(ControlPlaneWarning.PREFIX))
+          .filter(warning -> !warning.equals(ReachWarnings.NO_BUDGET))
           .forEach(warning -> notices.relay(Conversion.name(merged) + ": " + warning));
       return (ObjectNode) admitted.object();
     } catch (ApiFailure e) {

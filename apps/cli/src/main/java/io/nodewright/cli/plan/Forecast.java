@@ -230,7 +230,9 @@ final class Forecast {
   private void jobCompleted(JobFacts job) {
     JobKey key = job.key();
     if (key.inspects()) {
-      Optional.ofNullable(logs.get(key.nodeWright())).ifPresent(log -> log.inspected(key));
+      Optional.ofNullable(logs.get(key.nodeWright()))
+          .filter(_ -> !cluster.jobs().answersLive(key))
+          .ifPresent(log -> log.inspected(key));
       return;
     }
     roundsWithoutJob = 0;

@@ -21,6 +21,7 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.cli.plan.Plan.Change;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +45,9 @@ final class InputApplier {
   private final DryRun dryRun;
   private final PlanWarnings notices;
   private final Set<String> inputPolicies = new HashSet<>();
+
+  /// The last object that was applied, as it would be stored.
+  private JsonNode admitted = MissingNode.getInstance();
 
   InputApplier(StoredResources stored, ClusterModel cluster, DryRun dryRun, PlanWarnings notices) {
     this.stored = stored;
@@ -73,7 +77,14 @@ final class InputApplier {
             object.apiVersion().equals(LegacyKind.API_VERSION)
                 ? migrate(kind, object)
                 : apply(kind, object);
-        resources.add(new Plan.Resource(kind.kind(), object.name(), change));
+        resources.add(
+            new Plan.Resource(
+                kind.kind(),
+                object.name(),
+                change,
+                change == Change.UPDATE
+                    ? SpecDiff.of(kind, stored.get(kind, object.name()), admitted)
+                    : List.of()));
       } catch (Failure e) {
         errors.add(object.source() + ": " + e.line());
       }
@@ -82,8 +93,16 @@ final class InputApplier {
       throw new Failure(String.join("\nError: ", errors));
     }
     for (String name : input.deletions()) {
+      NodeWrightView view = cluster.nodeWrights().all().get(name);
+      if (view != null) {
+        NodeWrightRules.onDelete(
+                view, RecordedPackages.onNodes(view, cluster.nodes().all().values()))
+            .warnings()
+            .forEach(each -> notices.warn(name + ": " + each.message()));
+      }
       cluster.nodeWrights().delete(name);
-      resources.add(new Plan.Resource(PlanInputKind.NODEWRIGHT.kind(), name, Change.DELETE));
+      resources.add(
+          new Plan.Resource(PlanInputKind.NODEWRIGHT.kind(), name, Change.DELETE, List.of()));
     }
     return resources;
   }
@@ -164,7 +183,8 @@ final class InputApplier {
   }
 
   private <T> T afterDryRun(ManifestObject object, JsonNode before, Class<T> type) {
-    return JSON.treeToValue(dryRun.apply(PlanInputKind.of(object), object.json(), before), type);
+    admitted = dryRun.apply(PlanInputKind.of(object), object.json(), before);
+    return JSON.treeToValue(admitted, type);
   }
 
   private boolean applyNodeWright(ManifestObject object, JsonNode before) {
@@ -181,7 +201,9 @@ final class InputApplier {
           NodeWrightRules.onUpdate(
               old, after, new Surroundings(recorded(old), this::policyPresence)));
     }
-    return cluster.nodeWrights().apply(NodeWrightViews.of(after));
+    NodeWrightView view = NodeWrightViews.of(after);
+    new HostPackageReview(cluster).findLiveEdits(view);
+    return cluster.nodeWrights().apply(view);
   }
 
   /// Omits `deploymentPolicy` from the dry run if the policy does not exist in the cluster yet.
@@ -195,6 +217,7 @@ final class InputApplier {
     manifest.withObjectProperty("spec").putNull(POLICY_FIELD);
     ObjectNode after = dryRun.apply(PlanInputKind.NODEWRIGHT, manifest, before);
     after.withObjectProperty("spec").put(POLICY_FIELD, policy);
+    admitted = after;
     return JSON.treeToValue(after, NodeWright.class);
   }
 

@@ -131,6 +131,7 @@ final class InputReview {
             .ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
+          new HostPackageReview(cluster).conflicts(view, other).forEach(notices::warn);
           RiskWarnings.barrier(view, other)
               .or(() -> RiskWarnings.barrier(other, view))
               .ifPresent(notices::warn);

@@ -71,11 +71,12 @@ final class InspectionModel {
         job.id());
   }
 
-  static JobFacts completed(JobFacts job, Instant now) {
+  /// @param answer that of a `needs-interrupt` step
+  static JobFacts completed(JobFacts job, InspectionOutcome answer, Instant now) {
     InspectionOutcome outcome =
         switch (job.key().inspection()) {
           case PREFLIGHT -> InspectionOutcome.VALID;
-          case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> InspectionOutcome.INTERRUPT;
+          case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> answer;
           case RECHECK, NONE -> throw new IllegalStateException("not forecast: " + job.key());
         };
     Attempt.Container agent =

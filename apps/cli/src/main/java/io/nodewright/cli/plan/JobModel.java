@@ -3,16 +3,20 @@ package io.nodewright.cli.plan;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.JobTemplate;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,7 +25,17 @@ import java.util.function.UnaryOperator;
 /// The Jobs of a forecast. Every Job succeeds, and expires as soon as its result is recorded.
 final class JobModel {
   private final SnapshotCachingMap<List<JobFacts>> byNode = new SnapshotCachingMap<>();
+  private final Set<JobKey> live = new HashSet<>();
   private int created;
+
+  /// Makes the package's `needs-interrupt` step answer `live` on the node.
+  void answerLive(String nodeWright, PackageRef ref, String node) {
+    live.add(new JobKey(nodeWright, ref, Stage.CONFIG, node));
+  }
+
+  boolean answersLive(JobKey key) {
+    return live.contains(new JobKey(key.nodeWright(), key.ref(), Stage.CONFIG, key.node()));
+  }
 
   SortedMap<String, List<JobFacts>> all() {
     return byNode.all();
@@ -100,7 +114,12 @@ final class JobModel {
         job ->
             put(
                 job.key().inspects()
-                    ? InspectionModel.completed(job, now)
+                    ? InspectionModel.completed(
+                        job,
+                        answersLive(job.key())
+                            ? InspectionOutcome.LIVE
+                            : InspectionOutcome.INTERRUPT,
+                        now)
                     : job.toBuilder().phase(new JobPhase.Complete(now)).build()));
     return running;
   }

@@ -44,7 +44,12 @@ public record Plan(
       boolean upperBound) {}
 
   /// An object in the input, and how it changes.
-  public record Resource(String kind, String name, Change change) {}
+  ///
+  /// @param diff empty unless the object is updated
+  public record Resource(String kind, String name, Change change, List<FieldChange> diff) {}
+
+  /// A field of a spec, with its removed and added lines, which start with `-` and `+`.
+  public record FieldChange(String field, List<String> lines) {}
 
   public enum Change {
     CREATE,

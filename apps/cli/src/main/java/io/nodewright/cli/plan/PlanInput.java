@@ -65,7 +65,7 @@ public record PlanInput(
 
   /// Whether to plan the object. Matches a NodeWright in any API group, so that a mistyped
   /// `apiVersion` is reported instead of skipped.
-  private static boolean relevant(ManifestObject object) {
+  static boolean relevant(ManifestObject object) {
     return object.apiVersion().startsWith(Keys.PREFIX)
         || object.apiVersion().startsWith(Keys.LEGACY_PREFIX)
         || object.kind().equals(PlanInputKind.NODEWRIGHT.kind());

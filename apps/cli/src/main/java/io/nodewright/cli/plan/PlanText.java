@@ -63,9 +63,15 @@ public final class PlanText {
     if (!plan.unchecked().isEmpty()) {
       lines.add("This plan may be incomplete; see Unchecked.");
     }
-    plan.resources()
-        .forEach(
-            each -> lines.add("  %s %s: %s".formatted(each.kind(), each.name(), each.change())));
+    plan.resources().forEach(this::resource);
+  }
+
+  private void resource(Plan.Resource resource) {
+    lines.add("  %s %s: %s".formatted(resource.kind(), resource.name(), resource.change()));
+    for (Plan.FieldChange change : resource.diff()) {
+      lines.add("    " + change.field());
+      shortened(change.lines()).forEach(line -> lines.add("      " + line));
+    }
   }
 
   private void totals(Plan plan) {

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.internal.ReachWarnings;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Version;
 import io.nodewright.engine.ordering.Sequencing;
@@ -36,7 +37,7 @@ final class RiskWarnings {
     if (spec.nodeSelector().empty()) {
       found.add("nodeSelectors is empty, which selects every node, including the control plane");
     } else if (selected == 0) {
-      found.add("nodeSelectors matches no Linux node");
+      found.add(ReachWarnings.NO_NODE);
     }
     if (spec.runtimeRequired()) {
       found.add(

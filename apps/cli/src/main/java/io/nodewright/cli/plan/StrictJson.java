@@ -23,6 +23,9 @@ import tools.jackson.databind.type.LogicalType;
 /// Finds unknown fields and wrong types when a server-side dry run is not permitted. The API types
 /// ignore unknown fields, so a mistyped `nodeSelectors` would otherwise select every node.
 final class StrictJson {
+  static final String NEEDS_QUOTES =
+      "must be a string, but YAML reads it as a number or a boolean; put it in quotes";
+
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .annotationIntrospector(new StrictIntrospector())
@@ -62,14 +65,12 @@ final class StrictJson {
     } catch (JacksonException e) {
       // Other errors are left to the API server, whose schema may be newer.
       return e instanceof InvalidFormatException format && format.getTargetType() == String.class
-          ? Optional.of(
-              path(e)
-                  + ": must be a string, but YAML reads it as a number or a boolean; put it in quotes")
+          ? Optional.of(path(e) + ": " + NEEDS_QUOTES)
           : Optional.empty();
     }
   }
 
-  private static String path(JacksonException e) {
+  static String path(JacksonException e) {
     return e.getPath().stream()
         .map(step -> Objects.toString(step.getPropertyName(), String.valueOf(step.getIndex())))
         .collect(Collectors.joining("."));

@@ -74,6 +74,33 @@ class InspectionForecastTest {
     log.groups().forEach(each -> assertEquals(STAGES, each.stages()));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "vm.swappiness=2, true, false",
+    "vm.swappiness=2, false, true",
+    "vm.nr_hugepages=2, true, true"
+  })
+  void aLiveEditOfAnInstalledHostPackageCountsNoReboot(
+      String sysctl, boolean installed, boolean reboots) {
+    cluster.nodeWrights().apply(host("vm.swappiness=1"));
+    if (installed) {
+      finish(NOW);
+    }
+    new HostPackageReview(cluster).findLiveEdits(host(sysctl));
+    cluster.nodeWrights().apply(host(sysctl));
+    RolloutLog log = finish(LATER);
+    assertTrue(log.ranStages());
+    assertEquals(reboots, log.groups().stream().anyMatch(each -> !each.interrupts().isEmpty()));
+    assertEquals(reboots, log.assumedInterrupt());
+  }
+
+  private static NodeWrightView host(String sysctl) {
+    String manifest =
+        "{metadata: {name: app}, spec: {packages: {app: {version: 1.1.0, image: nodewright.internal/host, interrupt: {type: reboot, when: Required}, configMap: {grub.conf: nosmt, sysctl.conf: %s}}}}}"
+            .formatted(sysctl);
+    return NodeWrightViews.of(ForecastTest.parse(manifest, NodeWright.class));
+  }
+
   private RolloutLog finish(Instant now) {
     Forecast.Result result = new Forecast(cluster, now).run();
     assertEquals(List.of(), result.blockers().of("app"));

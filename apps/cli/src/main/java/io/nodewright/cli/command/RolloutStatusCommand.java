@@ -1,0 +1,55 @@
+package io.nodewright.cli.command;
+
+import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.engine.status.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "status",
+    description = {
+      "Follow a NodeWright's rollout until it is complete.",
+      "Like wait, exits with 1 if the rollout has stopped or was rolled back."
+    },
+    customSynopsis = "${ROOT-COMMAND-NAME} rollout status <nodewright> [flags]",
+    footer = {
+      "",
+      "Examples:",
+      "  kubectl nodewright rollout status kernel-tune",
+      "  kubectl nodewright rollout status kernel-tune --watch=false"
+    })
+final class RolloutStatusCommand implements Callable<Integer> {
+  private final Session session;
+
+  @Option(
+      names = {"-w", "--watch"},
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "<bool>",
+      description = "With false, print the current progress and exit (default: true).")
+  private boolean watch = true;
+
+  @Mixin private TimeoutFlag timeout = new TimeoutFlag();
+
+  @Parameters(arity = "0..*", hidden = true)
+  private List<String> arguments = new ArrayList<>();
+
+  RolloutStatusCommand(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public Integer call() {
+    String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
+    if (watch) {
+      new WaitCommand(session, timeout).await(name, Status.COMPLETE, timeout.value());
+    }
+    session.console().result(WaitCommand.progress(session.nodeWrights().get(name)));
+    return 0;
+  }
+}

@@ -1,0 +1,71 @@
+package io.nodewright.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HostConfigTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      sysctl.conf  | vm.swappiness=1           | vm.swappiness=2                | true
+      sysctl.conf  | ''                        | -net.ipv4.conf.*.rp_filter = 1 | true
+      sysctl.conf  | ''                        | vm.nr_hugepages=9              | false
+      sysctl.conf  | ''                        | vm.nr_*=9                      | false
+      sysctl.conf  | kernel.modules_disabled=1 | ''                             | false
+      modules.conf | ''                        | nbd                            | true
+      modules.conf | nbd                       | ''                             | false
+      files.conf   | /a file_a                 | /b file_a                      | true
+      files.conf   | /a file_a restart=b       | ''                             | false
+      grub.conf    | nosmt                     | nosmt                          | true
+      grub.conf    | nosmt                     | ''                             | false
+      """)
+  void liveEdits(String key, String before, String after, boolean live) {
+    assertEquals(live, config(key, after).liveAfter(config(key, before)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      sysctl.conf | vm.swappiness=1 | -vm/swappiness = 2          | sysctl vm.swappiness
+      sysctl.conf | vm.swappiness=1 | vm.swappiness = "1" # same | ''
+      sysfs.conf  | /sys/a/b=1      | a/b=2                       | /sys/a/b
+      grub.conf   | quiet iommu=pt  | iommu=off quiet             | kernel argument iommu
+      grub.conf   | console=tty0    | console=ttyS0               | ''
+      units.conf  | tuned masked    | tuned.service enabled       | unit tuned
+      """)
+  void conflicts(String key, String one, String other, String setting) {
+    assertEquals(setting, String.join(", ", config(key, one).conflicts(config(key, other))));
+  }
+
+  @Test
+  void modulesAndFilesConflictAcrossKeys() {
+    HostConfig one =
+        new HostConfig(
+            Map.of("modules.conf", "a-b", "files.conf", "/x file_a\n/y file_a", "file_a", "1"));
+    HostConfig other =
+        new HostConfig(
+            Map.of(
+                "blacklist.conf",
+                "blacklist a_b",
+                "files.conf",
+                "/x file_a\n/y file_b",
+                "file_a",
+                "2",
+                "file_b",
+                "1"));
+    assertEquals(List.of("/x", "module a_b"), one.conflicts(other));
+  }
+
+  private static HostConfig config(String key, String text) {
+    return new HostConfig(Map.of(key, text));
+  }
+}
