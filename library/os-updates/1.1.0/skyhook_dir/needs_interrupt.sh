@@ -26,7 +26,7 @@ config_comes_first() {
 
 # config would fail on the drained node, at a kernel that is already installed.
 kernel_stays_broken() {
-  [[ $(kernel_problem "$(next_kernel)") ]] && ! grep -qE '^\S*(linux|kernel|dkms|kmod|modules|nvidia|initramfs|dracut)' "$WORK/plan"
+  [[ $(kernel_problem "$(next_kernel)") ]] && ! grep -qE '^(linux-(image|headers|modules|kbuild)|kernel|initramfs|dracut|a?kmod-|\S*(dkms|nvidia))' "$WORK/plan"
 }
 
 split_journal

@@ -59,7 +59,8 @@ runtime_problem() {
   if [[ ! -S $1 ]]; then
     say 'the container runtime is not running'
   elif [[ $1 == *containerd* ]] && have ctr; then
-    plugins=$(timeout $SERVICE_TIMEOUT ctr --address "$1" plugins ls 2>&1) || { say "containerd does not answer${plugins:+ (${plugins##*: })}"; return; }
+    plugins=$(timeout $SERVICE_TIMEOUT ctr --connect-timeout ${SERVICE_TIMEOUT}s --address "$1" plugins ls 2>&1) ||
+      { say "containerd does not answer${plugins:+ (${plugins##*: })}"; return; }
     grep -qE 'grpc\.v1 +cri .* ok' <<<"$plugins" || say 'containerd runs without its CRI plugin'
   elif have crictl; then
     timeout $SERVICE_TIMEOUT crictl --runtime-endpoint "unix://$1" --timeout ${SERVICE_TIMEOUT}s version &>/dev/null || say 'the container runtime does not answer'

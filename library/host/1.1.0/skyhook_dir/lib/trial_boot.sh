@@ -76,7 +76,11 @@ hide_trial_files_from_other_boots() {
     make_directory /etc/modprobe.d
     [[ -e $file.$OLD_SUFFIX ]] || { cat "$file" 2>/dev/null || true; } | write_state "$file.$OLD_SUFFIX"
   done
-  for file in /etc/modprobe.d/*."$OLD_SUFFIX"; do mounts+=("ExecStart=-/bin/mount --bind $file ${file%.*}"); done
+  for file in /etc/modprobe.d/*."$OLD_SUFFIX"; do
+    file=${file%.*}
+    # A file that the change removes has no mount point.
+    mounts+=("ExecStart=-/bin/mount --bind $file.$OLD_SUFFIX $file" "ExecStart=-/usr/bin/install -D $file.$OLD_SUFFIX /run${file#/etc}")
+  done
   ((${#mounts[@]})) || return 0
   printf '%s\n' '# Managed by NodeWright. It is removed after the trial boot.' '[Unit]' 'Description=Hide module settings that failed their trial boot' \
     DefaultDependencies=no 'ConditionKernelCommandLine=!nodewright.trial' 'Before=systemd-modules-load.service systemd-udev-trigger.service' \
@@ -87,12 +91,15 @@ hide_trial_files_from_other_boots() {
 
 # Records that the modules have loaded the old settings, or restoring those would ask for another reboot.
 unhide_trial_files() {
-  local old CLAIM
+  local old file reader
   for old in /etc/modprobe.d/*."$OLD_SUFFIX"; do
-    [[ $old -ef ${old%.*} ]] || continue
-    select_claim file "${old%.*}"
-    [[ ! -s $CLAIM/reader ]] || OWNER=trial record_loaded "${old%.*}" "$(<"$CLAIM/reader")"
-    umount "${old%.*}"
+    file=${old%.*}
+    [[ -e /run${file#/etc} || $old -ef $file ]] || continue
+    rm -f "/run${file#/etc}"
+    [[ ! $old -ef $file ]] || umount "$file"
+    [[ $file =~ /zz-nodewright-([^.]+)\..+\.conf$ ]] || continue
+    reader=module:${BASH_REMATCH[1]}
+    write_state "$BOOT/trial/loaded/${file//\//|}" <<<"$reader $(reader_instance "$reader") $(content_digest "$old")"
   done
 }
 

@@ -222,3 +222,17 @@ test_the_trial_initramfs_is_that_of_a_kernel_that_awaits_the_same_reboot() {
   [[ $(</boot/nodewright-trial.img) == 5.15 ]]
   grep -q 'initrd /nodewright-trial.img' /boot/grub2/custom.cfg
 }
+
+test_the_boot_after_a_failed_trial_has_a_blacklist_that_the_change_removed() {
+  key blacklist.conf nouveau
+  installs
+  run_watchdog
+  remove_keys
+  key grub.conf nosmt
+  installs
+  boot 'ro quiet'
+  sed -n 's/^ExecStart=-//p' /etc/systemd/system/nodewright-failed-trial.service | sh || true
+  grep -q nouveau /run/modprobe.d/*.conf
+  run_watchdog
+  [[ $(grep -rl nouveau /{etc,run}/modprobe.d) == /etc/modprobe.d/zz-nodewright-test_tuning.conf && ! -e /stubs/rebooted ]]
+}

@@ -75,11 +75,11 @@ test_a_release_that_only_adds_a_suffix_is_newer() {
 }
 
 test_no_node_is_drained_for_updates_that_cannot_repair_its_next_kernel() {
-  preinstall app
+  preinstall libselinux1
   publish_kernel security 2 'rm /boot/initrd.img-$release'
   fails config 'has no initramfs'
   set_key drain always
-  publish security app 2
+  publish security libselinux1 2
   answers needs_interrupt live
   publish_kernel security 3
   answers needs_interrupt drain
