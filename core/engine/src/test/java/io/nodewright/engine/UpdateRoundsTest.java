@@ -3,6 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
@@ -270,11 +271,7 @@ class UpdateRoundsTest extends InspectionFixture {
 
   @Test
   void aNodeThatCannotDrainHoldsNoLaterRound() {
-    install(
-        updates()
-            .budget(new Budget.Count(2))
-            .scheduling(new Scheduling(true, false, ""))
-            .protecting("kind", "training"));
+    install(rolling());
     fleet.pods().add(PodBuilder.aPod("job").label("kind", "training"));
     hosts.publishKernel();
     runFor(INTERVAL);
@@ -327,12 +324,42 @@ class UpdateRoundsTest extends InspectionFixture {
     assertEquals(2, Collections.frequency(cordons(), "n2"));
   }
 
+  @Test
+  void aNodeThatUnblocksGetsNothingThatAwaitsApproval() {
+    blockFirstNodeForOneRound("training");
+    edit(rolling("1"));
+    approve().runToCompletion();
+    hosts.publish();
+    runFor(INTERVAL.multipliedBy(3));
+    fleet.pods().gone("job");
+    runFor(INTERVAL);
+    assertEquals(1, Collections.frequency(List.of(hosts.version("n1"), hosts.version("n2")), 3));
+  }
+
+  @Test
+  void aBlockedNodeLetsNoRebootPassItsApproval() {
+    install(rolling());
+    hosts.drainAlways();
+    fleet.pods().add(PodBuilder.aPod("job").label("kind", "training"));
+    hosts.publish();
+    runFor(INTERVAL.multipliedBy(3));
+    edit(rolling("2"));
+    approve().runToCompletion();
+    List.of("n2", "n3", "n4").forEach(hosts::flag);
+    runFor(INTERVAL.multipliedBy(6));
+    assertTrue(List.of(1, 2).contains(hosts.reboots().size()), fleet.last().verdicts()::toString);
+  }
+
+  private static Fixtures.NodeWrightBuilder rolling(String... steps) {
+    return updates()
+        .pauseAt(steps)
+        .budget(new Budget.Count(2))
+        .scheduling(new Scheduling(true, false, ""))
+        .protecting("kind", "training");
+  }
+
   private void blockFirstNodeForOneRound(String kind) {
-    install(
-        updates()
-            .budget(new Budget.Count(2))
-            .scheduling(new Scheduling(true, false, ""))
-            .protecting("kind", "training"));
+    install(rolling());
     fleet.deleteNode("n3").deleteNode("n4");
     hosts.drainAlways();
     fleet

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.engine.internal.shared.PodProtection;
 import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodRef;
@@ -171,10 +172,10 @@ final class PodModel {
 
   /// Removes the pods that cause a wait, as if a user had dealt with them, so that the forecast can
   /// show the rest of the rollout. Returns false if no pod causes the wait.
-  boolean unblock(Verdict.Reason reason, NodeView node, NodeWrightView nodeWright) {
+  boolean unblock(Verdict.Reason reason, NodeView node, NodeWrightView nodeWright, Collection<NodeWrightView> all) {
     String name = node.name();
     if (reason == Verdict.Reason.WAITS_FOR_PROTECTED_PODS) {
-      List<PodRef> holding = ProtectedPods.holding(nodeWright.spec().protectedPods(), on(name));
+      List<PodRef> holding = PodProtection.holding(nodeWright, all, node, on(name));
       return remove(name, pod -> holding.contains(pod.ref()));
     }
     if (reason == Verdict.Reason.POD_STUCK_TERMINATING) {

@@ -235,9 +235,9 @@ class CertificatesTest {
     cluster.start(LONG, CertificateSource.OPERATOR);
     cluster.awaitReady();
 
-    assertEquals(3, bundles("nodewright").stream().filter(each -> !each.isEmpty()).count());
-    assertEquals(List.of("", "", ""), bundles("other"));
-    assertEquals(List.of("", "", ""), bundles("unlabelled"));
+    assertEquals(4, bundles("nodewright").stream().filter(each -> !each.isEmpty()).count());
+    assertEquals(List.of("", "", "", ""), bundles("other"));
+    assertEquals(List.of("", "", "", ""), bundles("unlabelled"));
   }
 
   @Test

@@ -10,10 +10,10 @@ import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.PodClass;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
-import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.drain.TolerantPods;
 import io.nodewright.engine.internal.shared.Activity;
+import io.nodewright.engine.internal.shared.PodProtection;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -22,7 +22,6 @@ import io.nodewright.engine.lifecycle.NextStage;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,20 +119,8 @@ public final class DrainReadiness {
     List<PodView> pods = new ArrayList<>(pods());
     watchedProtectedPods()
         .ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
-    return protectors()
-        .flatMap(each -> ProtectedPods.holding(each.spec().protectedPods(), pods).stream())
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
-  /// A reboot request has no manifest in which to protect pods, so those of the node's NodeWrights
-  /// apply.
-  private Stream<NodeWrightView> protectors() {
-    return context.view().rebootRequest()
-        ? context.snapshot().nodeWrights().values().stream()
-            .filter(each -> each.spec().nodeSelector().matches(node.node().labels()))
-        : Stream.of(context.view());
+    return PodProtection.holding(
+        context.view(), context.snapshot().nodeWrights().values(), node.node(), pods);
   }
 
   /// The node's progress towards being drained, computed on first use.

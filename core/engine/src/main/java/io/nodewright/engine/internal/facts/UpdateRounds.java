@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.facts;
 
+import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.inspection.UpdateReport;
@@ -34,6 +35,7 @@ public final class UpdateRounds {
 
   private final Instant latest;
   private Instant lastActive;
+  private Instant lastCheck = Instant.EPOCH;
   private boolean latestInstalls;
   private boolean latestPinned;
   private boolean latestWithdrawn;
@@ -67,6 +69,7 @@ public final class UpdateRounds {
     round =
         due.stream()
             .filter(node -> node.record().cordons() && work(node) == Work.DRAINED_UPDATES)
+            .filter(_ -> leading.compareTo(Work.DRAINED_UPDATES) <= 0)
             .map(this::roundOf)
             .reduce(round, (one, other) -> other.isAfter(one) ? other : one);
   }
@@ -74,6 +77,8 @@ public final class UpdateRounds {
   private void observe(NodeContext node, PackageSpec spec) {
     PackageInspections stored = node.inspections(spec);
     Repairs repairs = stored.repairs();
+    Instant checked = stored.latest(Inspection.RECHECK).at();
+    lastCheck = checked.isAfter(lastCheck) ? checked : lastCheck;
     if (repairs.round().equals(latest) && latest.isAfter(Instant.EPOCH)) {
       lastActive = repairs.last().isAfter(lastActive) ? repairs.last() : lastActive;
       String pin = stored.pins().get(RoundPins.id(latest));
@@ -88,13 +93,16 @@ public final class UpdateRounds {
   /// one.
   private boolean stuck(NodeContext node) {
     return routine(node)
-            .allMatch(
-                spec ->
-                    RoutineRepairs.awaitsDrain(node, spec)
-                        && node.context()
-                            .now()
-                            .isAfter(lastActive.plus(spec.inspection().recheckEvery())))
+            .allMatch(spec -> RoutineRepairs.awaitsDrain(node, spec) && overdue(node, spec))
         && !(node.record().drainBlocked().isEmpty() && node.drain().heldBy().isEmpty());
+  }
+
+  /// The other nodes' rechecks tell the time, so this needs no timer.
+  private boolean overdue(NodeContext node, PackageSpec spec) {
+    Instant since =
+        DrainStart.read(node.record().drainStartText())
+            .orElse(node.inspections(spec).latest(Inspection.RECHECK).since());
+    return lastCheck.isAfter(since.plus(spec.inspection().recheckEvery()));
   }
 
   private static boolean mayProceed(NodeContext node) {

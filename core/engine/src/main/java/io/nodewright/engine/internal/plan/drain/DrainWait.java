@@ -107,7 +107,10 @@ public final class DrainWait {
               Reason.WAITS_FOR_PROTECTED_PODS,
               "waiting for protected pods to finish: " + DrainTexts.pods(by),
               new Since.Unknown(),
-              DrainRemedies.ofProtected(node.drain().pods(), by));
+              DrainRemedies.ofProtected(node.drain().pods(), by)
+                  + (node.context().view().rebootRequest()
+                      ? " (of the NodeWrights that select this node)"
+                      : ""));
       case QuietStep.Drains(DrainStep drain) -> why(drain);
       case QuietStep.Quiet _ -> throw new IllegalStateException("the node is cordoned and drained");
     };
