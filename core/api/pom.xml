@@ -21,6 +21,10 @@
       <artifactId>nodewright-library</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.nodewright</groupId>
       <artifactId>nodewright-engine</artifactId>
     </dependency>

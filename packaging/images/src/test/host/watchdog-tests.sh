@@ -236,3 +236,16 @@ test_the_boot_after_a_failed_trial_has_a_blacklist_that_the_change_removed() {
   run_watchdog
   [[ $(grep -rl nouveau /{etc,run}/modprobe.d) == /etc/modprobe.d/zz-nodewright-test_tuning.conf && ! -e /stubs/rebooted ]]
 }
+
+test_module_options_that_failed_their_trial_cost_no_second_reboot() {
+  mount -t tmpfs tmpfs /sys
+  write /sys/module/loop/initstate live
+  key module_options.conf 'loop max_part=7'
+  installs
+  boot 'ro quiet'
+  sed -n 's/^ExecStart=-//p' /etc/systemd/system/nodewright-failed-trial.service | sh -e
+  fails grep max_part /etc/modprobe.d/*.conf
+  run_watchdog
+  fails grep -rs max_part /etc/modprobe.d
+  [[ ! -e /stubs/rebooted && -e /var/lib/nodewright/host/reverted/test_tuning ]]
+}

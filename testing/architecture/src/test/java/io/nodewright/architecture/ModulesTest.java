@@ -140,6 +140,7 @@ class ModulesTest {
                       "io.fabric8.kubernetes.api..",
                       "io.fabric8.kubernetes.model.annotation..",
                       "io.fabric8.generator.annotation..",
+                      "com.google.re2j..",
                       "tools.jackson..",
                       "com.fasterxml.jackson.annotation..",
                       "org.jspecify.annotations..")

@@ -1,13 +1,12 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.engine.internal.shared.PodProtection;
 import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
-import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.drain.Workloads;
+import io.nodewright.engine.internal.shared.PodProtection;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.NodeView;
@@ -172,7 +171,11 @@ final class PodModel {
 
   /// Removes the pods that cause a wait, as if a user had dealt with them, so that the forecast can
   /// show the rest of the rollout. Returns false if no pod causes the wait.
-  boolean unblock(Verdict.Reason reason, NodeView node, NodeWrightView nodeWright, Collection<NodeWrightView> all) {
+  boolean unblock(
+      Verdict.Reason reason,
+      NodeView node,
+      NodeWrightView nodeWright,
+      Collection<NodeWrightView> all) {
     String name = node.name();
     if (reason == Verdict.Reason.WAITS_FOR_PROTECTED_PODS) {
       List<PodRef> holding = PodProtection.holding(nodeWright, all, node, on(name));

@@ -83,7 +83,13 @@ final class WaitReview {
         found.add(wait.reason());
         delays.add(view.name(), wait);
       } else if (decision.podsWanted().contains(wait.node())
-          && cluster.pods().unblock(wait.reason(), cluster.nodes().get(wait.node()), view, cluster.nodeWrights().all().values())) {
+          && cluster
+              .pods()
+              .unblock(
+                  wait.reason(),
+                  cluster.nodes().get(wait.node()),
+                  view,
+                  cluster.nodeWrights().all().values())) {
         blockers.add(view.name(), wait);
         unblocked = true;
       }
