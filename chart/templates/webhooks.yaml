@@ -22,8 +22,7 @@ metadata:
     cert-manager.io/inject-ca-from: {{ $.Release.Namespace }}/{{ $fullname }}-webhook
   {{- end }}
 webhooks:
-  {{- $validatedOnly := list (dict "name" "maintenancepolicy" "plural" "maintenancepolicies") }}
-  {{- range $resource := ternary $resources (concat $resources $validatedOnly) (eq $kind "Mutating") }}
+  {{- range $resource := append $resources (dict "name" "maintenancepolicy" "plural" "maintenancepolicies") }}
   # Writes to these resources fail until the CA bundle has been injected.
   {{- $group := default "nodewright" $resource.group }}
   - name: {{ $verb }}-{{ default $resource.name $resource.webhook }}.nvidia.com

@@ -37,6 +37,21 @@ webhooks:
         operations: [CREATE, UPDATE]
         resources: [deploymentpolicies]
         scope: "*"
+  - name: mutate-maintenancepolicy.nvidia.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Fail
+    matchPolicy: Equivalent
+    timeoutSeconds: 10
+    reinvocationPolicy: Never
+    clientConfig:
+      service: {name: ${service}, namespace: ${namespace}, path: /mutate-nodewright-nvidia-com-v1alpha1-maintenancepolicy, port: 443}
+    rules:
+      - apiGroups: [nodewright.nvidia.com]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [maintenancepolicies]
+        scope: "*"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration

@@ -49,6 +49,9 @@ public final class Keys {
   /// Annotation: the NVIDIA NodeWright release whose API the reconciling operator implements.
   public static final String OPERATOR_VERSION = PREFIX + "version";
 
+  /// Annotation: the spec fields in use that an earlier release may lack, separated by commas.
+  public static final String SAFEGUARDS = PREFIX + "safeguards";
+
   /// Annotation: JSON with each stopped compartment's count of consecutive failed batches.
   public static final String STOPPED_COMPARTMENTS = PREFIX + "stopped-compartments";
 

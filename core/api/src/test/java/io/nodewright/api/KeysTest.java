@@ -70,6 +70,7 @@ class KeysTest {
       nodewright.nvidia.com/rollout_
       nodewright.nvidia.com/runtimeRequiredCordon
       nodewright.nvidia.com/runtimeRequiredTaint
+      nodewright.nvidia.com/safeguards
       nodewright.nvidia.com/scaleDownGuards
       nodewright.nvidia.com/service
       nodewright.nvidia.com/skyhook-node-meta

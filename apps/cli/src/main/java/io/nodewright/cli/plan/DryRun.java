@@ -46,6 +46,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
       notices.skip("CRD schema and the cluster's admission policies", e.line());
       StrictJson.check(
           asSent(KubectlApplyMergePatch.merge(JsonYamlPrinter.object(), patch)), kind.type());
+      kind.recordSafeguards(merged, stored);
       return asSent(merged);
     }
   }

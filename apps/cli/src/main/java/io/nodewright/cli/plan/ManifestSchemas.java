@@ -111,6 +111,15 @@ final class ManifestSchemas {
     if (error.getKeyword().equals("additionalProperties")) {
       path.add(error.getProperty());
       message = "unknown field; check its spelling and indentation";
+    } else if (path.equals(List.of("metadata", "name")) && error.getKeyword().equals("pattern")) {
+      message =
+          "use lower-case letters, digits, hyphens and dots, and start and end with a letter or digit";
+    } else if (error.getKeyword().matches("minimum|maximum")) {
+      message =
+          "must be at %s %d"
+              .formatted(
+                  error.getKeyword().equals("minimum") ? "least" : "most",
+                  error.getSchemaNode().asLong());
     } else if (error.getKeyword().equals("type")
         && error.getSchemaNode().asString("").equals("string")
         && error.getInstanceNode().isValueNode()) {

@@ -135,6 +135,7 @@ public final class OfflineValidation {
     if (!malformed.isEmpty()) {
       return malformed;
     }
+    kind.recordSafeguards(object.json(), JSON.missingNode());
     try {
       Review review = review(kind, object);
       review.warnings().forEach(each -> warnings.add(object.source() + ": " + each.message()));

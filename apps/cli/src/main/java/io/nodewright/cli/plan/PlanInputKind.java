@@ -1,6 +1,7 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.SafeguardFields;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
@@ -9,6 +10,8 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.migrate.ManifestObject;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The resource kinds that `plan` accepts. Policies come first, because NodeWrights refer to them.
 enum PlanInputKind {
@@ -59,5 +62,16 @@ enum PlanInputKind {
 
   String path() {
     return "/apis/" + Keys.GROUP_VERSION + "/" + plural;
+  }
+
+  /// Updates the `safeguards` annotation of `written`, as the mutating webhook would.
+  void recordSafeguards(ObjectNode written, JsonNode stored) {
+    if (this != DEPLOYMENT_POLICY && written.at("/metadata/annotations").has(Keys.SAFEGUARDS)) {
+      SafeguardFields fields =
+          this == NODEWRIGHT ? SafeguardFields.NODEWRIGHT : SafeguardFields.MAINTENANCE_POLICY;
+      written
+          .withObjectProperty("metadata")
+          .set("annotations", fields.annotations(written, stored));
+    }
   }
 }

@@ -1,22 +1,25 @@
 package io.nodewright.operator.admission;
 
+import io.nodewright.api.Keys;
 import io.nodewright.api.admission.PolicyDefaults;
 import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Warning;
+import io.nodewright.api.internal.SafeguardFields;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The response to an admission request.
 ///
 /// @param refusal the denial message; empty if the request is allowed
-/// @param additions defaults to patch into the object
+/// @param additions the values to patch into the object, by JSON Pointer
 record AdmissionResponse(
-    String refusal, List<String> warnings, List<PolicyDefaults.Addition> additions) {
+    String refusal, List<String> warnings, List<Map.Entry<String, Object>> additions) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final int FORBIDDEN = 403;
@@ -36,7 +39,21 @@ record AdmissionResponse(
   }
 
   static AdmissionResponse adding(List<PolicyDefaults.Addition> additions) {
-    return new AdmissionResponse("", List.of(), additions);
+    return new AdmissionResponse(
+        "",
+        List.of(),
+        additions.stream()
+            .map(each -> Map.<String, Object>entry(each.path(), each.value()))
+            .toList());
+  }
+
+  /// Allows the write, and brings its `safeguards` annotation up to date.
+  static AdmissionResponse recording(SafeguardFields kind, AdmissionRequest request) {
+    String path = "/metadata/annotations";
+    JsonNode wanted = kind.annotations(request.object(), request.oldObject());
+    return wanted.path(Keys.SAFEGUARDS).equals(request.object().at(path).path(Keys.SAFEGUARDS))
+        ? adding(List.of())
+        : new AdmissionResponse("", List.of(), List.of(Map.entry(path, wanted)));
   }
 
   AdmissionResponse withWarnings(List<String> more) {
@@ -58,7 +75,7 @@ record AdmissionResponse(
       List<Map<String, Object>> patch =
           additions.stream()
               .<Map<String, Object>>map(
-                  each -> Map.of("op", "add", "path", each.path(), "value", each.value()))
+                  each -> Map.of("op", "add", "path", each.getKey(), "value", each.getValue()))
               .toList();
       response.put("patchType", "JSONPatch");
       response.put("patch", Base64.getEncoder().encodeToString(JSON.writeValueAsBytes(patch)));

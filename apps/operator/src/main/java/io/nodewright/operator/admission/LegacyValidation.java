@@ -19,7 +19,7 @@ record LegacyValidation(LegacyKind kind, LiveLookups lookUps) implements Admissi
   static Map<String, AdmissionWebhook> routes(LiveLookups lookUps) {
     return Map.of(
         PATH.formatted("mutate", "skyhook"),
-        new TimeoutValidation(),
+        new NodeWrightMutation(),
         PATH.formatted("validate", "skyhook"),
         new LegacyValidation(LegacyKind.SKYHOOK, lookUps),
         PATH.formatted("mutate", "deploymentpolicy"),

@@ -2,6 +2,7 @@ package io.nodewright.operator.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.admission.PolicyDefaults;
+import io.nodewright.api.internal.SafeguardFields;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateReconciler;
 import io.nodewright.operator.certificates.CertificateRotationTiming;
@@ -43,7 +44,7 @@ public final class Webhooks implements AutoCloseable {
     routes.putAll(
         Map.<String, AdmissionWebhook>of(
             PATH.formatted("mutate", "nodewright"),
-            new TimeoutValidation(),
+            new NodeWrightMutation(),
             PATH.formatted("validate", "nodewright"),
             new NodeWrightValidation(
                 new RecordedPackagesLookup(context.nodes()),
@@ -53,6 +54,8 @@ public final class Webhooks implements AutoCloseable {
             request -> AdmissionResponse.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),
             new DeploymentPolicyValidation(lookUps::usersOf),
+            PATH.formatted("mutate", "maintenancepolicy"),
+            request -> AdmissionResponse.recording(SafeguardFields.MAINTENANCE_POLICY, request),
             PATH.formatted("validate", "maintenancepolicy"),
             new MaintenanceValidation(warnings, Clock.systemUTC())));
     server = new AdmissionServer(at, served.context(), routes);

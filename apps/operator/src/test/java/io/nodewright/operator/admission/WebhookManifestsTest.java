@@ -47,6 +47,9 @@ class WebhookManifestsTest {
             "nw-mutating-webhook mutate-deploymentpolicy.nvidia.com ns/hooks/mutate"
                 + PATH
                 + "deploymentpolicy [CREATE, UPDATE] deploymentpolicies",
+            "nw-mutating-webhook mutate-maintenancepolicy.nvidia.com ns/hooks/mutate"
+                + PATH
+                + "maintenancepolicy [CREATE, UPDATE] maintenancepolicies",
             "nw-validating-webhook validate-nodewright.nvidia.com ns/hooks/validate"
                 + PATH
                 + "nodewright [CREATE, UPDATE] nodewrights",

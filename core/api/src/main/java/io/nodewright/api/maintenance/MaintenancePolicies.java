@@ -2,6 +2,7 @@ package io.nodewright.api.maintenance;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.internal.SafeguardFields;
 import io.nodewright.api.resource.Conditions;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicyStatus;
@@ -40,7 +41,10 @@ public final class MaintenancePolicies {
         NullDefaults.text(meta.getResourceVersion()),
         Objects.requireNonNullElse(meta.getGeneration(), 0L),
         spec,
-        decoder.problems(),
+        Stream.concat(
+                SafeguardFields.MAINTENANCE_POLICY.problem(meta, policy.getSpec()).stream(),
+                decoder.problems().stream())
+            .toList(),
         Overrides.read(NullDefaults.map(meta.getAnnotations())),
         read(policy.getStatus()),
         "",

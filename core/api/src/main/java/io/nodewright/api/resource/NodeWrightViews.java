@@ -3,6 +3,7 @@ package io.nodewright.api.resource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.internal.SafeguardFields;
 import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Converts NodeWrights to the engine's view.
@@ -40,7 +43,9 @@ public final class NodeWrightViews {
   public static NodeWrightView of(NodeWright stored) {
     SpecProblems problems = new SpecProblems();
     NodeWrightSpec spec = stored.getSpec();
-    return of(stored, read(spec == null ? EMPTY_SPEC : spec, problems), problems.found());
+    var decoded = read(spec == null ? EMPTY_SPEC : spec, problems);
+    Optional<String> missing = SafeguardFields.NODEWRIGHT.problem(stored.getMetadata(), spec);
+    return of(stored, decoded, Stream.concat(missing.stream(), problems.found().stream()).toList());
   }
 
   /// Builds the view of `stored`. If `stored` and `other` share the same spec instance, reuses the
@@ -51,6 +56,8 @@ public final class NodeWrightViews {
   @SuppressWarnings("ReferenceEquality") // comparing specs would cost as much as parsing
   public static NodeWrightView of(NodeWright stored, NodeWright other, NodeWrightView seen) {
     return stored.getSpec() == other.getSpec()
+            && SafeguardFields.annotation(stored.getMetadata())
+                .equals(SafeguardFields.annotation(other.getMetadata()))
         ? of(stored, seen.spec(), seen.specProblems())
         : of(stored);
   }

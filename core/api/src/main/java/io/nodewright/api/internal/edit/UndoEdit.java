@@ -25,6 +25,7 @@ public record UndoEdit(
       List.of(
           Keys.OPERATOR_VERSION,
           Keys.STOPPED_COMPARTMENTS,
+          Keys.SAFEGUARDS,
           Keys.ROLLED_BACK,
           Keys.APPROVED,
           Keys.DISMISSED,

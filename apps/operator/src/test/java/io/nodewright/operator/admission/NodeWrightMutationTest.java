@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-class TimeoutValidationTest {
+class NodeWrightMutationTest {
   @ParameterizedTest
   @CsvSource({
     "600, needs a unit",
@@ -36,7 +36,7 @@ class TimeoutValidationTest {
   }
 
   private static String refusal(String stored, String value) {
-    return new TimeoutValidation()
+    return new NodeWrightMutation()
         .admit(new AdmissionRequest("uid", "UPDATE", "nw", withTimeout(value), withTimeout(stored)))
         .refusal();
   }
