@@ -43,7 +43,7 @@ scripts() {
   mkdir -p "$1/bin"
   cp "$CLI"/src/main/launcher/* "$1/bin/"
   ln -sfn kubectl-nodewright "$1/bin/kubectl-skyhook"
-  cp "$ROOT/LICENSE" "$1/"
+  cp -R "$ROOT/LICENSE" "$ROOT/schemas" "$1/"
 }
 
 # Creates the AOT cache by running the usual commands against a fake API server.

@@ -51,7 +51,7 @@ final class BuildCommand implements Callable<Integer> {
       paramLabel = "URL",
       description = {
         "Debian mirror for cross-builds, such as",
-        "http://mirror.example/debian (default: from this machine's apt sources)."
+        "http://mirror.example/debian (default: from this machine's apt sources, or else deb.debian.org)."
       })
   private String mirror = "";
 
@@ -73,6 +73,12 @@ final class BuildCommand implements Callable<Integer> {
       description = "Omit the AOT cache. The image starts more slowly but is fully reproducible.")
   private boolean noStartCache;
 
+  @Option(
+      names = "--unpacked",
+      description =
+          "Write only each image's root file system, for one platform, as the Dockerfile does.")
+  private boolean unpacked;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -87,6 +93,10 @@ final class BuildCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("--only: expected operator or agent, got " + only);
       return 2;
     }
+    if (unpacked && (wanted.size() > 1 || out.isEmpty())) {
+      spec.commandLine().getErr().println("--unpacked needs --out, and takes only one platform");
+      return 2;
+    }
     if (wanted.stream().anyMatch(Platform::isCurrent)) {
       warnAboutOldJdk();
     }
@@ -97,10 +107,12 @@ final class BuildCommand implements Callable<Integer> {
       }
       for (Platform platform : wanted) {
         RuntimeSource foundation = foundation(platform, settings.cacheDirectory());
-        print(
-            settings.imageName(program.name()),
-            platform,
-            new ImageBuild(program, foundation, settings).run());
+        ImageBuild build = new ImageBuild(program, foundation, settings);
+        if (unpacked) {
+          build.unpacked();
+        } else {
+          print(settings.imageName(program.name()), platform, build.run());
+        }
       }
     }
     return 0;

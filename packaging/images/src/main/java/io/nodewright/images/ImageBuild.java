@@ -31,28 +31,54 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
     Path work = Folders.empty(settings.output().resolve("work").resolve(program.name()));
     Path root = Files.createDirectories(work.resolve("root"));
     ImageContents files = new ImageContents(program, root);
-    List<DebianPackage> packages = runtimeSource.install(files);
-    PasswdFiles.write(root);
-    Path target = settings.project().resolve("apps").resolve(program.name()).resolve("target");
-    Path libraries = target.resolve("image-lib");
-    files.copyJars(ownJar(target), libraries);
-    if (program.equals(ImageDefinition.AGENT)) {
-      Catalog.install(root);
-    }
-    FixedTime.stamp(root);
+    List<DebianPackage> packages = assemble(files);
+
     List<PackedLayer> layers = new ArrayList<>(plainLayers(root, work));
     String plain =
         image(work.resolve("plain"), layers, files.entrypoint(false)).manifest().digest();
-    boolean cached = settings.aotCache() && runtimeSource instanceof RuntimeSource.Native;
-    if (cached) {
+    if (cached()) {
       layers.add(new AotCacheLayer(settings.cacheDirectory(), files, work).of(layers));
     }
     ImageFiles to = ImageFiles.of(settings.output(), runtimeSource.platform(), program.name());
-    ImageLayout layout = image(Folders.empty(to.layout()), layers, files.entrypoint(cached));
+    ImageLayout layout = image(Folders.empty(to.layout()), layers, files.entrypoint(cached()));
     ImageArchive.write(layout, to.archive());
-    Files.writeString(to.sbom(), components(packages, root, target, libraries).text());
+    Files.writeString(to.sbom(), components(packages, root, target(), libraries()).text());
     Folders.remove(work);
     return new BuiltImage(layout, to.archive(), to.sbom(), layers, plain);
+  }
+
+  /// Writes only the root file system. Its entrypoint is the same with or without an AOT cache,
+  /// because a Dockerfile cannot compute one.
+  void unpacked() throws IOException {
+    Path root = Folders.empty(settings.output().resolve(program.name()));
+    ImageContents files = new ImageContents(program, root);
+    assemble(files);
+    if (cached()) {
+      files.trainInPlace();
+    }
+  }
+
+  private List<DebianPackage> assemble(ImageContents files) throws IOException {
+    List<DebianPackage> packages = runtimeSource.install(files);
+    PasswdFiles.write(files.root());
+    files.copyJars(ownJar(target()), libraries());
+    if (program.equals(ImageDefinition.AGENT)) {
+      Catalog.install(files.root());
+    }
+    FixedTime.stamp(files.root());
+    return packages;
+  }
+
+  private boolean cached() {
+    return settings.aotCache() && runtimeSource instanceof RuntimeSource.Native;
+  }
+
+  private Path target() {
+    return settings.project().resolve("apps").resolve(program.name()).resolve("target");
+  }
+
+  private Path libraries() {
+    return target().resolve("image-lib");
   }
 
   private List<PackedLayer> plainLayers(Path root, Path work) throws IOException {

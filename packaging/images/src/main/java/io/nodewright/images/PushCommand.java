@@ -50,6 +50,12 @@ final class PushCommand implements Callable<Integer> {
       description = "Tag to push (default: the tag used for the build).")
   private String tag = "";
 
+  @Option(
+      names = "--only",
+      paramLabel = "NAME",
+      description = "Push only the operator or the agent.")
+  private List<String> only = List.of();
+
   @Option(names = "--plain-http", description = "Use HTTP instead of HTTPS. Implied for localhost.")
   private boolean plain;
 
@@ -61,7 +67,7 @@ final class PushCommand implements Callable<Integer> {
     List<Upload> uploads = new ArrayList<>();
     for (ImageDefinition program : ImageDefinition.ALL) {
       List<ImageLayout> images = built(program);
-      if (!images.isEmpty()) {
+      if (!images.isEmpty() && (only.isEmpty() || only.contains(program.name()))) {
         requireOneForEachPlatform(images);
         String full = images.getFirst().name();
         uploads.add(

@@ -52,8 +52,14 @@ sealed interface RuntimeSource {
     @Override
     public List<DebianPackage> install(ImageContents files) throws IOException {
       Path cache = keep.resolve("debian-" + files.program().name());
-      List<DebianPackage> packages =
-          new DebianPackages(cache).fetch(files.program().debianPackages());
+      List<String> names = new ArrayList<>(files.program().debianPackages());
+      String linked =
+          new ChildProcess(List.of("ldd", jdk + "/lib/server/libjvm.so", jdk + "/lib/libjli.so"))
+              .run();
+      if (linked.contains("libstdc++") || linked.contains("libz.so")) {
+        names.addAll(Debian.JAVA_DEPENDENCIES);
+      }
+      List<DebianPackage> packages = new DebianPackages(cache).fetch(names);
       DebianRoot.unpack(packages, files.root());
       DebianRoot.trim(packages, files.root());
       files.linkJava(jdk);

@@ -12,6 +12,7 @@ import io.nodewright.e2e.scenario.CacheCorrectionCheck;
 import io.nodewright.e2e.scenario.FullNodesScenario;
 import io.nodewright.e2e.scenario.HelmRelease;
 import io.nodewright.e2e.scenario.HostRevertsScenario;
+import io.nodewright.e2e.scenario.InstallScenario;
 import io.nodewright.e2e.scenario.LostCanaryScenario;
 import io.nodewright.e2e.scenario.ManualChangesScenario;
 import io.nodewright.e2e.scenario.MetricsScenario;
@@ -94,8 +95,9 @@ public final class E2eMain implements Callable<Integer> {
 
   private E2eMain() {}
 
-  /// The optional scenarios, which run in this order between the install and the uninstall.
+  /// The optional scenarios, which run in this order.
   enum OptionalScenario {
+    INSTALL,
     SAMPLES,
     REBOOTS,
     PREFLIGHT,
@@ -221,6 +223,9 @@ public final class E2eMain implements Callable<Integer> {
       EnumSet<OptionalScenario> parts) {
     void run() throws Exception {
       HelmRelease install = new HelmRelease(cluster, release);
+      if (parts.contains(OptionalScenario.INSTALL)) {
+        phases.run("first change", new InstallScenario(cluster, install, project)::run);
+      }
       phases.run(
           "chart installed",
           () -> {
@@ -244,6 +249,7 @@ public final class E2eMain implements Callable<Integer> {
 
     private void run(OptionalScenario part, HelmRelease install) throws Exception {
       switch (part) {
+        case INSTALL -> {} // precedes the installation
         case SAMPLES ->
             phases.run(
                 "sample packages",

@@ -11,30 +11,30 @@ import java.util.List;
 ///
 /// @param architecture Debian's name for it
 /// @param mirror a URL such as `http://mirror.example/debian`, with security updates at
-///   `…/debian-security`; empty to use this machine's mirror
+///   `…/debian-security`; empty to use this machine's mirror, or else Debian's
 /// @param folder holds the sources and package lists between builds
 public record IsolatedApt(String architecture, String mirror, Path folder) {
   private static final String RELEASE = "trixie";
   private static final String UPDATES = "-updates";
   private static final String SECURITY = "-security";
-  private static final String KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg";
+  private static final String KEYS = "usr/share/keyrings/debian-archive-keyring.gpg";
+  private static final String DEFAULT_MIRROR = "http://deb.debian.org/debian";
 
   /// Updates the package lists and returns an [Apt] that uses them.
   ///
-  /// @throws IOException if no mirror is known or reachable, or Debian's keyring is not installed
+  /// @throws IOException if the mirror cannot be reached or verified
   public Apt apt() throws IOException {
-    if (!Files.isRegularFile(Path.of(KEYS))) {
-      throw new IOException(KEYS + ": not found; install the package debian-archive-keyring");
-    }
     Files.createDirectories(folder.resolve("lists/partial"));
-    Files.write(folder.resolve("sources.list"), mirror.isEmpty() ? sourcesFromHost() : sources());
+    List<String> sources = mirror.isEmpty() ? sourcesFromHost() : sources(mirror);
+    String signed = "deb [signed-by=%s] ".formatted(keyring());
+    Files.write(folder.resolve("sources.list"), sources.stream().map(signed::concat).toList());
     Apt apt = new Apt(options());
     // Without --error-on=any, apt continues with missing or stale lists.
     apt.run(List.of("update", "--error-on=any"));
     return apt;
   }
 
-  private List<String> sources() {
+  private static List<String> sources(String mirror) {
     String at = mirror.replaceFirst("/+$", "");
     return List.of(
         source(at, RELEASE),
@@ -48,12 +48,20 @@ public record IsolatedApt(String architecture, String mirror, Path folder) {
     if (found.isEmpty()) { // apt only reports a source after it has downloaded its lists.
       found = debianSources(Apt.SYSTEM.updated(folder.resolve("host-lists")));
     }
-    if (found.isEmpty()) {
-      throw new IOException(
-          "cross-builds need Debian packages, but apt has no Debian source; pass"
-              + " --debian-mirror URL");
+    return found.isEmpty() ? sources(DEFAULT_MIRROR) : found;
+  }
+
+  /// Ubuntu has Debian's keys as a package, but does not install it.
+  private Path keyring() throws IOException {
+    if (Files.isRegularFile(Path.of("/", KEYS))) {
+      return Path.of("/", KEYS);
     }
-    return found;
+    Path root = folder.resolve("keyring");
+    DebianRoot.unpack(
+        new DebianPackages(folder.resolve("host-packages"))
+            .fetch(List.of("debian-archive-keyring")),
+        root);
+    return root.resolve(KEYS);
   }
 
   private static List<String> debianSources(Apt apt) throws IOException {
@@ -79,7 +87,7 @@ public record IsolatedApt(String architecture, String mirror, Path folder) {
   }
 
   private static String source(String uri, String release) {
-    return "deb [signed-by=%s] %s %s main".formatted(KEYS, uri, release);
+    return "%s %s main".formatted(uri, release);
   }
 
   private List<String> options() {

@@ -98,7 +98,7 @@ public record ImageContents(ImageDefinition program, Path root) {
       words.addFirst("/" + root.relativize(launcher()));
     }
     if (cached) {
-      words.add("-XX:AOTCache=/" + CACHE + "/" + cacheName());
+      words.add(cacheFlag());
     }
     words.add("@/" + root.relativize(arguments()));
     return words;
@@ -124,6 +124,18 @@ public record ImageContents(ImageDefinition program, Path root) {
           program.name()
               + ": training produced no AOT cache; use --no-start-cache to build without one");
     }
+  }
+
+  /// Trains the AOT cache, and names it in the JVM's argument file.
+  public void trainInPlace() throws IOException {
+    Files.createDirectories(cache().getParent());
+    train(cache());
+    Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString("rw-r--r--"));
+    Files.writeString(arguments(), cacheFlag() + "\n" + argumentFile());
+  }
+
+  private String cacheFlag() {
+    return "-XX:AOTCache=/" + CACHE + "/" + cacheName();
   }
 
   private String argumentFile() throws IOException {

@@ -99,7 +99,7 @@ public record HelmRelease(RealCluster cluster, Distribution release) {
         "--set=controllerManager.manager.agent.tag=" + tag);
   }
 
-  private static List<String> values() {
+  static List<String> values() {
     return List.of(
         "--namespace=" + NAMESPACE,
         "--timeout=5m",
