@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2034 # some variables are for install-images.sh
 # Installs or upgrades the chart. This also runs on macOS, whose bash 3.2 takes an empty array for an unset one.
 
 install_usage() {
