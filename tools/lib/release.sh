@@ -41,19 +41,25 @@ release() {
   [[ ! $key ]] || signing+=(--key "$key")
   [[ ! $private ]] || signing+=(--use-signing-config=false --tlog-upload=false)
 
-  local cosign helm version answer out=$ROOT/dist/release
+  local cosign helm version out=$ROOT/dist/release
   cosign=$(find_tool cosign)
   helm=$(install_tools)/helm
   version=$(product_version)
-  if answer=$("$helm" show chart "oci://$registry/charts/nodewright" --version "$version" "${http[@]}" 2>&1); then
-    die "$registry already has version $version; raise <revision> in pom.xml"
-  fi
-  [[ $answer == *': not found'* ]] || die "cannot tell whether $registry already has version $version: $answer"
+  require_unpublished
   release_files
   # First, so that a wrong key or password publishes nothing.
   "$cosign" sign-blob "${signing[@]}" --bundle "$out/checksums.txt.sigstore.json" "$out/checksums.txt" >/dev/null
   release_push
   note "published $version. Upload the files in dist/release to $url"
+}
+
+# Only the registry's own 404 for this version counts; any other failure could hide a published one.
+require_unpublished() {
+  local answer
+  if answer=$("$helm" show chart "oci://$registry/charts/nodewright" --version "$version" "${http[@]}" 2>&1); then
+    die "$registry already has version $version; raise <revision> in pom.xml"
+  fi
+  [[ $answer == *"/charts/nodewright:$version: not found" ]] || die "cannot tell whether $registry already has version $version: $answer"
 }
 
 # Builds everything, and collects the downloads.
