@@ -61,9 +61,15 @@ deliver_layout() {
 }
 
 deliver_with_engine() {
-  local architecture image parts=() build=(build) insecure=${http:+--tls-verify=false}
-  # With provenance, Docker makes an index, which a manifest list cannot contain.
-  [[ $engine == podman ]] || build=(buildx build --load --provenance=false) insecure=''
+  local architecture image parts=() build insecure=''
+  if [[ $engine == podman ]]; then
+    insecure=${http:+--tls-verify=false}
+    # Podman 4.3 does not define this for FROM, and would need emulation.
+    build=(build --build-arg "BUILDPLATFORM=linux/$(podman info --format '{{.Host.Arch}}')")
+  else
+    # With provenance, Docker makes an index, which a manifest list cannot contain.
+    build=(buildx build --load --provenance=false)
+  fi
   for architecture in $architectures; do
     "$engine" "${build[@]}" --platform "linux/$architecture" --target "$name" --tag "$registry/$name:build-$architecture" "$ROOT"
     "$engine" image inspect --format '{{.Id}}' "$registry/$name:build-$architecture" >>"$INSTALL_WORK/$name.ids"

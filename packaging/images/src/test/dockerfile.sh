@@ -38,5 +38,6 @@ for name in operator agent; do
   cp -R "$(build mount "$container")/opt/nodewright/program" "$out/$name/opt/nodewright"
   read -ra config < <(tr -d '[]' <"$out/$name.config"; echo)
   # Without arguments or valid settings, each program stops with an error of its own.
-  build run --env JAVA_TOOL_OPTIONS='-XX:AOTMode=on -Xlog:class+load' --env LOG_LEVEL=invalid "$container" -- "${config[@]:1}" >"$out/$name.out" 2>&1 || true
+  build run --env LOG_LEVEL=invalid "$container" -- "${config[@]:1:${#config[@]}-2}" -XX:AOTMode=on -Xlog:class+load "${config[-1]}" \
+    >"$out/$name.out" 2>&1 || true
 done
