@@ -81,6 +81,8 @@ controllerManager:
       legacyCleanupDelay: 24h
       # How long a successful Job is kept.
       jobTtlSucceeded: 1h
+      # How many successful Jobs are kept; the oldest go first. Empty sets no limit.
+      jobSucceededLimit: ""
       # How long a failed Job is kept.
       jobTtlFailed: 24h
       # Timeout of one stage attempt, unless the package sets stageTimeout. "0" disables it.

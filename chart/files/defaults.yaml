@@ -49,6 +49,7 @@ controllerManager:
       reapplyOnReboot: "false"
       legacyCleanupDelay: 24h
       jobTtlSucceeded: 1h
+      jobSucceededLimit: ""
       jobTtlFailed: 24h
       jobStageTimeout: 1h
       jobBackoffLimit: "3"

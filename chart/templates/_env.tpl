@@ -30,6 +30,8 @@
   value: {{ $m.env.legacyCleanupDelay | quote }}
 - name: JOB_TTL_SUCCEEDED
   value: {{ $m.env.jobTtlSucceeded | quote }}
+- name: JOB_SUCCEEDED_LIMIT
+  value: {{ $m.env.jobSucceededLimit | quote }}
 - name: JOB_TTL_FAILED
   value: {{ $m.env.jobTtlFailed | quote }}
 - name: JOB_STAGE_TIMEOUT

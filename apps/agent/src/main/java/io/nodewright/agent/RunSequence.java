@@ -35,7 +35,11 @@ record RunSequence(Agent agent, Invocation.Run run, PackageOnHost host) {
     }
     PackageConfig config = host.load(agent.container().nodeFiles());
     logVersionMismatch(config);
-    packageRun(config).run();
+    PackageRun steps = packageRun(config);
+    steps.run();
+    if (run.mode() == Mode.CONFIG_CHECK) {
+      new AfterConfig(host, config, agent.stop()).run(steps.history());
+    }
   }
 
   private void interrupt() throws AgentFailure {

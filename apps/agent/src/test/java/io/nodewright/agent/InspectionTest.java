@@ -284,4 +284,20 @@ class InspectionTest {
     optionalSteps("recheck", "echo private; echo drifted");
     assertEquals(List.of("step \"ask0.sh\" answered drifted"), inspect("recheck").details());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, echo drain, result=drain",
+    "true, echo live$NODEWRIGHT_ROLLBACK, result=live",
+    "true, exit 1, ''",
+    "false, echo live, ''"
+  })
+  void configCheckAnswersIfAskedAndNeverFailsForThat(String asked, String script, String message)
+      throws IOException {
+    asks(script);
+    host.set("NODEWRIGHT_ASK_INTERRUPT", asked).set("NODEWRIGHT_ROLLBACK", "true");
+
+    assertEquals(0, host.run("config-check").exit());
+    assertEquals(message, Files.readString(host.container.terminationLog()).strip());
+  }
 }

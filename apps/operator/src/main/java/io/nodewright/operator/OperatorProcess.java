@@ -142,7 +142,7 @@ final class OperatorProcess {
     listed.join();
     started.set(true);
     controller.cachesSynced();
-    new OutboundLoops(settings, controller, api, fence, scheduler).start(metrics.deliveries());
+    new BackgroundLoops(settings, controller, api, fence, scheduler).start(metrics.deliveries());
     HeapTrimmer.start(scheduler);
     RuntimeVersionLogger.log();
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));

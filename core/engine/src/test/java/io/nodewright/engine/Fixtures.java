@@ -4,6 +4,7 @@ import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.EnvEntry;
 import io.nodewright.engine.lifecycle.InspectionSettings;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.KnownSteps;
 import io.nodewright.engine.lifecycle.Limit;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -116,6 +117,7 @@ public final class Fixtures {
     private boolean uninstallApply;
     private boolean optionalInterrupt;
     private boolean judgesUninstall;
+    private KnownSteps steps = KnownSteps.NONE;
     private final SortedSet<String> optionalKeys = new TreeSet<>();
     private Duration recheckEvery = Duration.ZERO;
     private boolean repairs;
@@ -198,6 +200,12 @@ public final class Fixtures {
       return whenRequired();
     }
 
+    /// Like `host`, it does all its work in `config`.
+    public PackageBuilder fromLibrary() {
+      steps = new KnownSteps(true, true, true);
+      return this;
+    }
+
     /// Sets `when: Required` on an entry of `configInterrupts`.
     public PackageBuilder whenRequired(String key) {
       optionalKeys.add(key);
@@ -238,7 +246,8 @@ public final class Fixtures {
                       recheckEvery,
                       repairs,
                       false,
-                      judgesUninstall))
+                      judgesUninstall,
+                      steps))
               .build();
     }
   }

@@ -191,9 +191,11 @@ class RefusedStartTest extends MaintenancePolicyFixture {
     assertHeld("node n1 was drained");
   }
 
-  @Test
-  void aRefusedRepairIsStillDue() {
-    Fixtures.NodeWrightBuilder spec = undoable(app("1.0.0", "a").recheck(HOUR).repairing());
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefusedRepairIsStillDue(boolean library) {
+    Fixtures.PackageBuilder app = app("1.0.0", "a").recheck(HOUR).repairing();
+    Fixtures.NodeWrightBuilder spec = undoable(library ? app.fromLibrary() : app);
     fleet.nodeWright(spec).runToCompletion();
     fleet.hosts().report("n1", Inspection.RECHECK, "result=drifted");
     fleet.wait(HOUR).settle();

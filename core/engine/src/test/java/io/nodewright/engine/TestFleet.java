@@ -435,7 +435,11 @@ public final class TestFleet {
         job ->
             job.key().inspects()
                 ? hosts.inspect(job, now)
-                : with(job, new JobPhase.Complete(now), job.attempts(), job.failedAttempts()));
+                : with(
+                    job,
+                    new JobPhase.Complete(now),
+                    hosts.attemptsOfComplete(job, now),
+                    job.failedAttempts()));
   }
 
   /// Fails one attempt with exit code 1. The Job keeps retrying.

@@ -24,6 +24,7 @@ final class TestHosts {
   private final Map<String, String> reports = new HashMap<>();
   private final Set<String> repairable = new HashSet<>();
 
+  private final Map<String, Map.Entry<String, Attempt.Phase>> configAnswers = new HashMap<>();
   private final UpdatingHosts updates = new UpdatingHosts();
 
   UpdatingHosts updates() {
@@ -105,6 +106,23 @@ final class TestHosts {
                     "",
                     containers)))
         .build();
+  }
+
+  /// Sets what the check container of the node's `config` reports, and the phase of its pod.
+  void answerInConfig(String node, String message, Attempt.Phase phase) {
+    configAnswers.put(node, Map.entry(message, phase));
+  }
+
+  List<Attempt> attemptsOfComplete(JobFacts job, Instant now) {
+    var answer = configAnswers.get(job.key().node());
+    if (answer == null || job.key().stage() != Stage.CONFIG) {
+      return job.attempts();
+    }
+    Attempt.Container check =
+        ended(job.template().initContainers().getLast(), "", 0, answer.getKey(), now);
+    return List.of(
+        new Attempt(
+            job.name(), job.uid(), now, answer.getValue(), false, false, "", "", List.of(check)));
   }
 
   private static Attempt.Container ended(

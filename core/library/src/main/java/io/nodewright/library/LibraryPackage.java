@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /// One version of a package in the standard library.
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 /// @param judgesEdits whether its `needs-interrupt` step can tell which config edits need the
 ///   interrupt
 /// @param judgesUninstall whether that step can tell the same of an uninstall
+/// @param modes the keys of `modes` in its config.json
 public record LibraryPackage(
     String name,
     String version,
@@ -29,17 +31,19 @@ public record LibraryPackage(
     String includes,
     boolean judgesEdits,
     boolean judgesUninstall,
+    Set<String> modes,
     List<ConfigKey> keys) {
 
   private static final String RESTART = "restart=";
 
   public LibraryPackage {
+    modes = Set.copyOf(modes);
     keys = List.copyOf(keys);
   }
 
   static LibraryPackage read(String name, String version, String digest) {
-    List<SchemaParagraph> schema =
-        SchemaParagraph.parse(new PackageFiles(name + "/" + version, digest).schema());
+    PackageFiles files = new PackageFiles(name + "/" + version, digest);
+    List<SchemaParagraph> schema = SchemaParagraph.parse(files.schema());
     SchemaParagraph first = schema.getFirst();
     return new LibraryPackage(
         name,
@@ -51,7 +55,13 @@ public record LibraryPackage(
         first.get("Includes"),
         first.get("Judges-Edits").equals("yes"),
         first.get("Judges-Uninstall").equals("yes"),
+        files.modes(),
         schema.stream().skip(1).map(ConfigKey::new).toList());
+  }
+
+  /// Whether the stage has neither steps nor checks.
+  public boolean lacks(String stage) {
+    return !modes.contains(stage) && !modes.contains(stage + "-check");
   }
 
   public String image() {

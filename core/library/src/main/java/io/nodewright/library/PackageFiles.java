@@ -9,10 +9,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The files of one package version: the directory `NAME/VERSION` for the latest, and the archive
 /// `NAME/VERSION.zip` for an earlier one.
@@ -23,10 +25,20 @@ record PackageFiles(String location, String digest) {
   private static final String SCHEMA = "skyhook_dir/schema";
 
   String schema() {
+    return text(SCHEMA);
+  }
+
+  /// The modes that have steps.
+  Set<String> modes() {
+    return Set.copyOf(
+        JsonMapper.shared().readTree(text("config.json")).path("modes").propertyNames());
+  }
+
+  private String text(String path) {
     try {
       return archived()
-          ? Objects.requireNonNull(unzip().get(SCHEMA), location)
-          : BundledFiles.text(location + "/" + SCHEMA);
+          ? Objects.requireNonNull(unzip().get(path), location)
+          : BundledFiles.text(location + "/" + path);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

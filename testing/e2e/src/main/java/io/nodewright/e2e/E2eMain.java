@@ -26,6 +26,7 @@ import io.nodewright.e2e.scenario.RbacPermission;
 import io.nodewright.e2e.scenario.RebootAllNodesScenario;
 import io.nodewright.e2e.scenario.RollingRebootScenario;
 import io.nodewright.e2e.scenario.SamplePackagesScenario;
+import io.nodewright.e2e.scenario.TimingScenario;
 import io.nodewright.e2e.scenario.UninstallScenario;
 import io.nodewright.images.ImagesMain;
 import io.nodewright.images.process.ChildProcess;
@@ -98,6 +99,7 @@ public final class E2eMain implements Callable<Integer> {
   /// The optional scenarios, which run in this order.
   enum OptionalScenario {
     INSTALL,
+    TIMING,
     SAMPLES,
     REBOOTS,
     PREFLIGHT,
@@ -250,6 +252,7 @@ public final class E2eMain implements Callable<Integer> {
     private void run(OptionalScenario part, HelmRelease install) throws Exception {
       switch (part) {
         case INSTALL -> {} // precedes the installation
+        case TIMING -> phases.run("timing", new TimingScenario(cluster)::run);
         case SAMPLES ->
             phases.run(
                 "sample packages",

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 /// @param reapplyOnReboot whether a reboot resets a node's package state
 /// @param legacyCleanupDelay how long a migrated Skyhook's state is kept for a rollback
 /// @param ttlSucceeded how long a complete Job is kept
+/// @param succeededLimit how many of them are kept; [Integer#MAX_VALUE] for all
 /// @param ttlFailed how long a failed Job is kept
 /// @param stageTimeout default timeout of a stage; zero for none
 /// @param backoffLimit retries after the first attempt
@@ -55,6 +56,7 @@ public record OperatorSettings(
     boolean reapplyOnReboot,
     Duration legacyCleanupDelay,
     Duration ttlSucceeded,
+    int succeededLimit,
     Duration ttlFailed,
     Duration stageTimeout,
     int backoffLimit,
@@ -150,6 +152,11 @@ public record OperatorSettings(
                 "LEGACY_CLEANUP_DELAY", "24h", text -> SettingParsers.duration(text, "0", "24h")))
         .ttlSucceeded(
             from.read("JOB_TTL_SUCCEEDED", "1h", text -> SettingParsers.duration(text, "1m", "1h")))
+        .succeededLimit(
+            from.read(
+                "JOB_SUCCEEDED_LIMIT",
+                "",
+                text -> text.isEmpty() ? Integer.MAX_VALUE : SettingParsers.count(text)))
         .ttlFailed(
             from.read("JOB_TTL_FAILED", "24h", text -> SettingParsers.duration(text, "1m", "24h")))
         .stageTimeout(

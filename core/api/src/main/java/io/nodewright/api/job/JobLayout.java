@@ -39,6 +39,12 @@ public final class JobLayout {
   /// What the first node of the round has installed, in the package's own code.
   static final String PIN = "NODEWRIGHT_PIN";
 
+  /// Makes `config-check` add the version to the host's history, as a skipped stage would have.
+  public static final String RECORD_VERSION = "NODEWRIGHT_RECORD_VERSION";
+
+  /// Makes `config-check` end with the package's `needs-interrupt` answer.
+  public static final String ASK_INTERRUPT = "NODEWRIGHT_ASK_INTERRUPT";
+
   /// The space-separated units that an interrupt skips if they do not exist.
   static final String OPTIONAL_UNITS = "NODEWRIGHT_OPTIONAL_UNITS";
 

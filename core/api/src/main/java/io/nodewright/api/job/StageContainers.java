@@ -16,6 +16,7 @@ import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobTemplate;
+import io.nodewright.engine.lifecycle.KnownSteps;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
@@ -58,10 +59,16 @@ final class StageContainers {
             .withArgs(CopyCommand.forStage(spec))
             .withEnv(AgentVariables.variable(JobLayout.COPY_DIR, copyDir))
             .build();
-    return List.of(
-        copy,
-        agent(stage, names.get(1), word, mounts),
-        agent(stage, names.get(2), word + "-check", mounts));
+    Container check = agent(stage, names.get(2), word + "-check", mounts);
+    KnownSteps steps =
+        stage.key().stage() == Stage.CONFIG ? spec.inspection().steps() : KnownSteps.NONE;
+    if (steps.emptyApply() || steps.emptyUpgrade()) {
+      check.getEnv().add(AgentVariables.variable(JobLayout.RECORD_VERSION, Keys.TRUE));
+    }
+    if (steps.configAnswers()) {
+      check.getEnv().add(AgentVariables.variable(JobLayout.ASK_INTERRUPT, Keys.TRUE));
+    }
+    return List.of(copy, agent(stage, names.get(1), word, mounts), check);
   }
 
   /// The init containers of an inspection: copy the package, and run the agent.

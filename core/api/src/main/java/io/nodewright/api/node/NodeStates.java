@@ -66,6 +66,9 @@ public final class NodeStates {
     writeIfSet(json, PackageRecordReader.INSTALLED_VERSION, pending.replaces().version());
     writeIfSet(json, PackageRecordReader.INSTALLED_IMAGE, pending.replaces().image());
     writeIfSet(json, PackageRecordReader.INSTALLED_SHA, pending.replaces().containerSha());
+    if (pending.firstStage()) {
+      json.writeBooleanProperty(PackageRecordReader.FIRST_STAGE, true);
+    }
     each.unknownMembers()
         .forEach(
             (name, raw) -> {

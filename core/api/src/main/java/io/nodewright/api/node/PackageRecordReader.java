@@ -30,6 +30,7 @@ final class PackageRecordReader {
   static final String INSTALLED_VERSION = "installedVersion";
   static final String INSTALLED_IMAGE = "installedImage";
   static final String INSTALLED_SHA = "installedSHA";
+  static final String FIRST_STAGE = "firstStage";
 
   private final String text;
   private final String key;
@@ -42,6 +43,7 @@ final class PackageRecordReader {
   private String state = "";
   private int restarts;
   private boolean interruptPending;
+  private boolean firstStage;
   private int sequence;
   private String configDigest = "";
   private String changedKeys = "";
@@ -88,6 +90,7 @@ final class PackageRecordReader {
           INTERRUPT_ID,
           INSTALLED_VERSION,
           INSTALLED_IMAGE,
+          FIRST_STAGE,
           INSTALLED_SHA ->
           true;
       default -> false;
@@ -103,7 +106,8 @@ final class PackageRecordReader {
       case "stage" -> stage = string(json, field);
       case "state" -> state = string(json, field);
       case "restarts" -> restarts = count(json);
-      case "interruptPending" -> interruptPending = flag(json);
+      case "interruptPending" -> interruptPending = flag(json, field);
+      case FIRST_STAGE -> firstStage = flag(json, field);
       case SEQUENCE -> sequence(json);
       case CONFIG_DIGEST -> configDigest = string(json, field);
       case CHANGED_KEYS -> changedKeys = string(json, field);
@@ -145,7 +149,8 @@ final class PackageRecordReader {
     return new PendingWork(
         new TreeSet<>(changedKeys.isEmpty() ? List.of() : List.of(changedKeys.split(",", -1))),
         interruptId,
-        new InstalledVersion(installedVersion, installedImage, installedSha));
+        new InstalledVersion(installedVersion, installedImage, installedSha),
+        firstStage);
   }
 
   private void require(String field, String value) {
@@ -183,11 +188,11 @@ final class PackageRecordReader {
     }
   }
 
-  private boolean flag(JsonParser json) {
+  private boolean flag(JsonParser json, String field) {
     return switch (json.currentToken()) {
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
-      default -> throw malformed("interruptPending is not true or false");
+      default -> throw malformed(field + " is not true or false");
     };
   }
 

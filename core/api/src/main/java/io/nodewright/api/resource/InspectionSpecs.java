@@ -6,6 +6,7 @@ import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.RecheckSettings;
 import io.nodewright.api.value.Durations;
 import io.nodewright.engine.lifecycle.InspectionSettings;
+import io.nodewright.engine.lifecycle.KnownSteps;
 import io.nodewright.library.LibraryPackage;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,7 +38,12 @@ final class InspectionSpecs {
         recheck != null
             && chosen(path + ".recheck.onDrift", recheck.onDrift(), "Report", "Repair", problems),
         false,
-        optional && LibrarySpecs.find(stored).filter(LibraryPackage::judgesUninstall).isPresent());
+        optional && LibrarySpecs.find(stored).filter(LibraryPackage::judgesUninstall).isPresent(),
+        LibrarySpecs.find(stored)
+            // Another agent may have other steps.
+            .filter(_ -> NullDefaults.text(stored.agentImageOverride()).isEmpty())
+            .map(found -> new KnownSteps(found.lacks("apply"), found.lacks("upgrade"), true))
+            .orElse(KnownSteps.NONE));
   }
 
   private static boolean optional(

@@ -28,6 +28,11 @@ final class Deletions {
     return send(ref, options(uid).withPropagationPolicy("Foreground").build());
   }
 
+  /// Like [#delete], for a Job, which by default would orphan its pods.
+  <T extends HasMetadata> Optional<T> deleteInBackground(Ref<T> ref, String uid) {
+    return send(ref, options(uid).withPropagationPolicy("Background").build());
+  }
+
   private static DeleteOptionsBuilder options(String uid) {
     return new DeleteOptionsBuilder().withNewPreconditions().withUid(uid).endPreconditions();
   }

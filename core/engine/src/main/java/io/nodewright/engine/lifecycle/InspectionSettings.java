@@ -18,7 +18,27 @@ public record InspectionSettings(
     Duration recheckEvery,
     boolean repairs,
     boolean repairDue,
-    boolean optionalUninstallInterrupt) {
+    boolean optionalUninstallInterrupt,
+    KnownSteps steps) {
+
+  /// Settings of a package whose steps are unknown.
+  public InspectionSettings(
+      boolean optionalInterrupt,
+      SortedSet<String> optionalConfigInterrupts,
+      Duration recheckEvery,
+      boolean repairs,
+      boolean repairDue,
+      boolean optionalUninstallInterrupt) {
+    this(
+        optionalInterrupt,
+        optionalConfigInterrupts,
+        recheckEvery,
+        repairs,
+        repairDue,
+        optionalUninstallInterrupt,
+        KnownSteps.NONE);
+  }
+
   /// Settings of a package whose uninstall always runs its interrupt.
   public InspectionSettings(
       boolean optionalInterrupt,
@@ -54,16 +74,40 @@ public record InspectionSettings(
         recheckEvery,
         repairs,
         true,
-        optionalUninstallInterrupt);
+        optionalUninstallInterrupt,
+        steps);
   }
 
   public InspectionSettings withOptionalConfigInterrupts(SortedSet<String> keys) {
     return new InspectionSettings(
-        optionalInterrupt, keys, recheckEvery, repairs, repairDue, optionalUninstallInterrupt);
+        optionalInterrupt,
+        keys,
+        recheckEvery,
+        repairs,
+        repairDue,
+        optionalUninstallInterrupt,
+        steps);
   }
 
   public InspectionSettings withOptionalUninstallInterrupt(boolean optional) {
     return new InspectionSettings(
-        optionalInterrupt, optionalConfigInterrupts, recheckEvery, repairs, repairDue, optional);
+        optionalInterrupt,
+        optionalConfigInterrupts,
+        recheckEvery,
+        repairs,
+        repairDue,
+        optional,
+        steps);
+  }
+
+  public InspectionSettings with(KnownSteps known) {
+    return new InspectionSettings(
+        optionalInterrupt,
+        optionalConfigInterrupts,
+        recheckEvery,
+        repairs,
+        repairDue,
+        optionalUninstallInterrupt,
+        known);
   }
 }

@@ -82,7 +82,11 @@ public record JobResult(
     return switch (stage) {
       case APPLY -> put(installed(entry.get(), evidence));
       case CONFIG, POST_INTERRUPT ->
-          put(entry.get().with(StageState.COMPLETE, evidence.restarts()));
+          put(
+              entry
+                  .get()
+                  .with(StageState.COMPLETE, evidence.restarts())
+                  .withPending(entry.get().pending().afterFirstStage()));
       case UPGRADE -> upgraded(entry.get(), entries, evidence);
       case UNINSTALL -> uninstalled(entry.get(), entries, interruptFollows.test(job.key().ref()));
       case INTERRUPT, UNINSTALL_INTERRUPT -> NOTHING;

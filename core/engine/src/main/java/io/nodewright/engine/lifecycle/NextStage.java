@@ -47,7 +47,8 @@ public sealed interface NextStage {
     if (current.isEmpty()) {
       return uninstall
           ? new Nothing()
-          : new Begin(PackageRecord.starting(spec, Stage.APPLY, declaresInterrupt(spec)));
+          : new Begin(
+              skipEmpty(PackageRecord.starting(spec, Stage.APPLY, declaresInterrupt(spec)), spec));
     }
     PackageRecord entry = current.get();
     if (entry.at(Stage.UNINSTALL_INTERRUPT, StageState.COMPLETE)) {
@@ -61,7 +62,7 @@ public sealed interface NextStage {
     }
     return entry.ref().equals(spec.ref())
         ? installing(spec, entry, failedPermanently, changedKeys)
-        : new Begin(after(entry, spec));
+        : new Begin(skipEmpty(after(entry, spec), spec));
   }
 
   private static NextStage installing(
@@ -70,13 +71,13 @@ public sealed interface NextStage {
       boolean failedPermanently,
       Collection<String> changedKeys) {
     if (entry.stage() == Stage.UNINSTALL) {
-      return new Cancel(after(entry, spec));
+      return new Cancel(skipEmpty(after(entry, spec), spec));
     }
     if (entry.state() != StageState.COMPLETE) {
       return open(entry, failedPermanently);
     }
     if (spec.inspection().repairDue()) {
-      return new Begin(repair(entry, spec));
+      return new Begin(skipEmpty(repair(entry, spec), spec));
     }
     if (entry.configOutdated(spec)) {
       return new Begin(entry.movedTo(Stage.CONFIG, spec));
@@ -91,6 +92,19 @@ public sealed interface NextStage {
       case INTERRUPT -> new Begin(entry.movedTo(Stage.POST_INTERRUPT, spec));
       case POST_INTERRUPT, UNINSTALL, UNINSTALL_INTERRUPT -> new Nothing();
     };
+  }
+
+  /// Goes on to `config` if `first`, an `apply` or `upgrade`, has no steps.
+  private static PackageRecord skipEmpty(PackageRecord first, PackageSpec spec) {
+    KnownSteps steps = spec.inspection().steps();
+    boolean upgrade = first.stage() == Stage.UPGRADE;
+    if (!(upgrade ? steps.emptyUpgrade() : steps.emptyApply())) {
+      return first;
+    }
+    return first
+        .movedTo(Stage.CONFIG, spec)
+        .inSequence(upgrade ? 0 : first.sequence()) // an upgrade leaves no earlier record
+        .withPending(new PendingWork(first.pending().changedKeys(), "", first.installed(), true));
   }
 
   /// The record that starts a drift repair. All of the package's interrupts become pending, because

@@ -11,8 +11,18 @@ import java.util.TreeSet;
 /// @param interruptId the `SKYHOOK_RESOURCE_ID` of the interrupt that has begun; otherwise empty
 /// @param replaces while an `apply` or `upgrade` has yet to succeed, the previously installed
 ///   version
+/// @param firstStage whether an unfinished `config` took the place of an empty `apply` or
+///   `upgrade`. It keeps `replaces` too, in case it never starts.
 public record PendingWork(
-    SortedSet<String> changedKeys, String interruptId, InstalledVersion replaces) {
+    SortedSet<String> changedKeys,
+    String interruptId,
+    InstalledVersion replaces,
+    boolean firstStage) {
+
+  /// For a stage that took the place of no other.
+  public PendingWork(SortedSet<String> changedKeys, String interruptId, InstalledVersion replaces) {
+    this(changedKeys, interruptId, replaces, false);
+  }
 
   public static final PendingWork NONE =
       new PendingWork(Collections.emptySortedSet(), "", InstalledVersion.NONE);
@@ -25,15 +35,20 @@ public record PendingWork(
   }
 
   public PendingWork withChangedKeys(Collection<String> keys) {
-    return new PendingWork(new TreeSet<>(keys), interruptId, replaces);
+    return new PendingWork(new TreeSet<>(keys), interruptId, replaces, firstStage);
   }
 
   public PendingWork withInterruptId(String id) {
-    return new PendingWork(changedKeys, id, replaces);
+    return new PendingWork(changedKeys, id, replaces, firstStage);
   }
 
   /// A copy with another value for [#replaces].
   public PendingWork replacing(InstalledVersion installed) {
-    return new PendingWork(changedKeys, interruptId, installed);
+    return new PendingWork(changedKeys, interruptId, installed, firstStage);
+  }
+
+  /// A copy without what only a [#firstStage] keeps.
+  public PendingWork afterFirstStage() {
+    return firstStage ? new PendingWork(changedKeys, interruptId, InstalledVersion.NONE) : this;
   }
 }

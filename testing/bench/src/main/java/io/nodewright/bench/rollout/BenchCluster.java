@@ -31,13 +31,13 @@ final class BenchCluster implements AutoCloseable {
     sandbox = Sandbox.start(scenario.requests ? options.withAudit() : options);
     try {
       new ClusterPopulator(sandbox.client()).create(scenario);
-      release =
-          ChartRelease.install(
-              sandbox,
-              build.chart(),
-              List.of(
-                  "estimatedNodeCount=" + scenario.nodes,
-                  "estimatedPackageCount=" + scenario.nodeWrights * scenario.packages));
+      List<String> values = new ArrayList<>();
+      values.add("estimatedNodeCount=" + scenario.nodes);
+      values.add("estimatedPackageCount=" + scenario.nodeWrights * scenario.packages);
+      if (scenario.jobLimit != null) {
+        values.add("controllerManager.manager.env.jobSucceededLimit=" + scenario.jobLimit);
+      }
+      release = ChartRelease.install(sandbox, build.chart(), values);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;

@@ -37,6 +37,7 @@ record ClusterPopulator(KubernetesClient client) {
 
   private int describe(int number) {
     Map<String, String> labels = new TreeMap<>();
+    labels.put("pool", "gpu");
     labels.put("node.kubernetes.io/instance-type", "gpu.48xlarge");
     labels.put("topology.kubernetes.io/region", "region-1");
     labels.put("topology.kubernetes.io/zone", "zone-" + number % 3);

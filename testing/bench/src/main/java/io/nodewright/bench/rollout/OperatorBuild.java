@@ -53,6 +53,19 @@ record OperatorBuild(String name, Path root) {
     return build.buildImage();
   }
 
+  /// This checkout's example, with the latest `host` that the build has.
+  String readmeExample(String nodeWright) throws IOException {
+    String host =
+        Files.readAllLines(root.resolve("library/catalog")).stream()
+            .filter(line -> line.startsWith("host "))
+            .toList()
+            .getLast();
+    return Files.readString(SourceCheckout.root().resolve("README.md"))
+        .replaceFirst("(?s).*?```yaml(.*?)```.*", "$1")
+        .replaceFirst(" name: .*", " name: " + nodeWright)
+        .replaceFirst(" version: .*", " version: " + host.split(" +", -1)[1]);
+  }
+
   Path chart() {
     return root.resolve("chart");
   }

@@ -1,6 +1,11 @@
 package io.nodewright.bench.rollout;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.process.Commands;
@@ -14,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Runs and measures one rollout with the operator of an [OperatorBuild].
@@ -52,10 +59,17 @@ final class OperatorRun {
         sandbox.apply(scenario.maintenancePolicy());
       }
       for (int number = 1; number <= scenario.nodeWrights; number++) {
-        sandbox.apply(scenario.nodeWright(number));
+        sandbox.apply(
+            scenario.readme
+                ? build.readmeExample(scenario.lastNodeWright())
+                : scenario.nodeWright(number));
+      }
+      if (scenario.canary) {
+        approveCanary();
       }
       StatusStaleness staleness = awaitCompletion(build, operator, token);
       record.run();
+      results.put("Jobs per node", (double) cluster.podsStarted() / scenario.nodes);
 
       if (scenario.longTail) {
         results.put(
@@ -85,6 +99,21 @@ final class OperatorRun {
       results.put("requests per node", (double) total / scenario.nodes);
       requests.forEach((request, count) -> results.put(request, count));
     }
+  }
+
+  private void approveCanary() {
+    var resource = cluster.client().resources(NodeWright.class).withName(scenario.lastNodeWright());
+    Function<NodeWright, String> pending =
+        each -> NodeWrightViews.of(each).status().rollout().pendingApproval();
+    NodeWright waiting =
+        resource.waitUntilCondition(
+            each -> each != null && !pending.apply(each).isEmpty(),
+            STALL_TIMEOUT.toSeconds(),
+            TimeUnit.SECONDS);
+    resource.patch(
+        PatchContext.of(PatchType.JSON_MERGE),
+        "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
+            .formatted(Keys.APPROVED, pending.apply(waiting)));
   }
 
   private List<String> jvmOptions() {

@@ -42,6 +42,23 @@ final class Scenario {
   @Option(names = "--least-disruptive", description = "Order the nodes by their workloads.")
   boolean leastDisruptive;
 
+  @Option(
+      names = "--readme",
+      description =
+          "Roll out the README's example, to hosts that already have its kernel argument.")
+  boolean readme;
+
+  @Option(
+      names = "--canary",
+      description = "Set pauseAt: [1] and onFailure: Stop, and approve the canary.")
+  boolean canary;
+
+  @Option(
+      names = "--job-limit",
+      paramLabel = "N",
+      description = "Keep only this many succeeded Jobs.")
+  @Nullable Integer jobLimit;
+
   @Option(names = "--policy", description = "Add a MaintenancePolicy that selects every node.")
   boolean policy;
 
@@ -73,6 +90,19 @@ final class Scenario {
     }
     if (longTail && (!drain || nodeWrights > 1 || packages > 1)) {
       return Optional.of("--long-tail needs --drain, one NodeWright and one package");
+    }
+    if (readme
+        && (drain
+            || rolling
+            || leastDisruptive
+            || canary
+            || recheck
+            || budget < 100
+            || nodeWrights * packages > 1)) {
+      return Optional.of("--readme takes no option that changes the NodeWright");
+    }
+    if (canary && nodeWrights > 1) {
+      return Optional.of("--canary needs one NodeWright");
     }
     return budget < 1 || budget > 100
         ? Optional.of("--budget must be from 1 to 100")
@@ -108,11 +138,12 @@ final class Scenario {
             number,
             number,
             budget == 100 ? "" : "interruptionBudget: {percent: %d}".formatted(budget),
-            rolling || leastDisruptive
-                ? "rollout: {strategy: %s, nodeOrder: %s}"
+            rolling || leastDisruptive || canary
+                ? "rollout: {strategy: %s, nodeOrder: %s%s}"
                     .formatted(
                         rolling ? "Rolling" : "Batches",
-                        leastDisruptive ? "LeastDisruptive" : "Name")
+                        leastDisruptive ? "LeastDisruptive" : "Name",
+                        canary ? ", pauseAt: [1], onFailure: Stop" : "")
                 : "",
             IntStream.rangeClosed(1, packages)
                 .mapToObj(this::pkg)

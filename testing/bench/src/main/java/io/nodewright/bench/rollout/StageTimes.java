@@ -6,8 +6,10 @@ import io.nodewright.sandbox.hollow.HollowStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Measures the time between a node's stages. It hooks into the hollow kubelets instead of watching
 /// pods, which would add load to the API server.
@@ -16,6 +18,7 @@ final class StageTimes implements HollowStep.Rule {
   private static final HollowStep.Rule STEPS = HollowStep.succeedAfter(Duration.ofMillis(100));
 
   private final Map<String, LatestPod> latest = new HashMap<>();
+  private final Set<String> pods = new HashSet<>();
   private final List<Long> gaps = new ArrayList<>();
 
   private record LatestPod(String pod, long endsAt) {}
@@ -29,6 +32,7 @@ final class StageTimes implements HollowStep.Rule {
   }
 
   synchronized void started(String node, String pod, long now, Duration takes) {
+    pods.add(pod);
     LatestPod before = latest.put(node, new LatestPod(pod, now + takes.toNanos()));
     if (before != null && !before.pod().equals(pod)) {
       gaps.add(now - before.endsAt());
@@ -42,6 +46,6 @@ final class StageTimes implements HollowStep.Rule {
   }
 
   synchronized int pods() {
-    return latest.size() + gaps.size();
+    return pods.size();
   }
 }

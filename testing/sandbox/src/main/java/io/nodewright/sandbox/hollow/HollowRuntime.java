@@ -2,6 +2,8 @@ package io.nodewright.sandbox.hollow;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.job.JobLayout;
 import io.nodewright.sandbox.kubelet.ContainerExit;
 import io.nodewright.sandbox.kubelet.ContainerRuntime;
 import io.nodewright.sandbox.kubelet.PodSandbox;
@@ -38,11 +40,16 @@ public final class HollowRuntime implements ContainerRuntime {
     return true;
   }
 
-  /// The container's termination message. A `recheck` always reports that there is no drift.
+  /// The container's termination message. A hollow host has no drift, and needs no optional
+  /// interrupt.
   private static String report(Container container) {
-    return container.getArgs() != null && container.getArgs().indexOf("recheck") == 0
-        ? "result=clean"
-        : "";
+    String mode = NullDefaults.list(container.getArgs()).stream().findFirst().orElse("");
+    if (mode.equals("needs-interrupt")
+        || NullDefaults.list(container.getEnv()).stream()
+            .anyMatch(each -> each.getName().equals(JobLayout.ASK_INTERRUPT))) {
+      return "result=live";
+    }
+    return mode.equals("recheck") ? "result=clean" : "";
   }
 
   private final class HollowPod implements PodSandbox {

@@ -36,8 +36,11 @@ final class BatchMembershipInvariant implements Invariant {
 
   /// Whether a completed package starts over, as in a repair.
   private static boolean reapplies(PackageRecordChange entry) {
-    return entry.sentBack()
-        && entry.before().getFirst().state() == StageState.COMPLETE
-        && entry.after().getFirst().openAt(Stage.APPLY);
+    return entry.before().stream().anyMatch(before -> before.state() == StageState.COMPLETE)
+        && entry.after().stream()
+            .anyMatch(
+                after ->
+                    (entry.sentBack() && after.openAt(Stage.APPLY))
+                        || after.pending().firstStage());
   }
 }

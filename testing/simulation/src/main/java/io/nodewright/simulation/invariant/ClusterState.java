@@ -10,6 +10,7 @@ import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -522,5 +523,16 @@ public final class ClusterState {
   /// The name of the NodeWright in the object's label; empty if there is none.
   public static String nodeWrightOf(HasMetadata object) {
     return NullDefaults.text(NullDefaults.map(object.getMetadata().getLabels()).get(Keys.NAME));
+  }
+
+  /// Whether the Job is the first of an install, upgrade or repair.
+  boolean installs(JobKey key) {
+    return key.stage() == Stage.APPLY
+        || key.stage() == Stage.UPGRADE
+        || (key.stage() == Stage.CONFIG
+            && Optional.ofNullable(nodes().get(key.node()))
+                .map(node -> entries(node, key.nodeWright()).get(key.ref()))
+                .filter(entry -> entry.pending().firstStage())
+                .isPresent());
   }
 }

@@ -1,6 +1,7 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -35,10 +36,14 @@ final class ForgottenPackages {
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);
   }
 
-  void ran(String node, Host.Milestone what, Host.StageRun run) {
+  void ran(ClusterState state, String node, Host.Milestone what, Host.StageRun run) {
     PackageOnNode key = new PackageOnNode(node, run.installation());
     known.add(key);
-    if (run.stage() == Stage.APPLY && forgotten.contains(key)) {
+    if (forgotten.contains(key)
+        && (run.stage() == Stage.APPLY
+            || (run.stage() == Stage.CONFIG
+                && what == Host.Milestone.BEGAN
+                && state.installs(new JobKey(run.nodeWright(), run.ref(), run.stage(), node))))) {
       reinstalling.add(key);
     } else if (run.stage() == Stage.CONFIG
         && what == Host.Milestone.CHECKED

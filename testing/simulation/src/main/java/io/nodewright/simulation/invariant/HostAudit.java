@@ -51,8 +51,8 @@ final class HostAudit {
     }
   }
 
-  void ran(String node, Host.Milestone what, Host.StageRun run) {
-    forgotten.ran(node, what, run);
+  void ran(ClusterState state, String node, Host.Milestone what, Host.StageRun run) {
+    forgotten.ran(state, node, what, run);
   }
 
   /// Describes every way in which the host differs from the NodeWright's spec.

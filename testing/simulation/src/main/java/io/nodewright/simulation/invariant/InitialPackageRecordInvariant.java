@@ -11,7 +11,7 @@ import io.nodewright.simulation.server.Change;
 
 /// Invariant `V-new-record`: the operator never rebuilds a package record from a Job or Pod. To
 /// check this, each new record must be in progress, with no restarts, at a first stage: `apply`,
-/// `upgrade`, or the `uninstall` of a version that is still on the host.
+/// `upgrade`, a `config` in their place, or the `uninstall` of a version that is still on the host.
 final class InitialPackageRecordInvariant implements Invariant {
 
   @Override
@@ -28,7 +28,9 @@ final class InitialPackageRecordInvariant implements Invariant {
       findings.checked(id());
       PackageRecord after = entry.after().getFirst();
       boolean begins =
-          (after.installing() || (after.stage() == Stage.UNINSTALL && remembered(context, entry)))
+          (after.installing()
+                  || after.pending().firstStage()
+                  || (after.stage() == Stage.UNINSTALL && remembered(context, entry)))
               && after.state() == StageState.IN_PROGRESS
               && after.restarts() == 0;
       if (!begins) {

@@ -2,12 +2,14 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.simulation.node.LibraryMark;
 import io.nodewright.simulation.server.Change;
 import java.util.Optional;
 
-/// What the agent reported in an inspection Pod that has succeeded.
+/// What the agent reported in a succeeded Pod of an inspection, or of a `config` that answers.
 ///
 /// @param message the termination message; empty for an agent without inspections
 record InspectionReport(JobFacts job, String message) {
@@ -21,7 +23,7 @@ record InspectionReport(JobFacts job, String message) {
     }
     return NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()
         .flatMap(owner -> state.job(owner.getName()).stream())
-        .filter(job -> job.key().inspects())
+        .filter(job -> job.key().inspects() || LibraryMark.answers(pod))
         .findFirst()
         .map(
             job ->
@@ -37,7 +39,10 @@ record InspectionReport(JobFacts job, String message) {
   }
 
   JobKey key() {
-    return job.key();
+    JobKey key = job.key();
+    return key.inspects()
+        ? key
+        : JobKey.of(key.nodeWright(), key.ref(), Inspection.STILL_NEEDS_INTERRUPT, key.node());
   }
 
   boolean says(String result) {

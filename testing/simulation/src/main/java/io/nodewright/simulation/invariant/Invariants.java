@@ -126,7 +126,7 @@ public final class Invariants {
   public void ran(String node, Host.Milestone what, Host.StageRun run) {
     CheckContext context = context();
     all.forEach(each -> each.ran(context, node, what, run, findings));
-    audit.ran(node, what, run);
+    audit.ran(context.state(), node, what, run);
   }
 
   public void acted(UserAction action) {

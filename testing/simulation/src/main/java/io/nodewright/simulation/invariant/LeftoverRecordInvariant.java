@@ -75,6 +75,7 @@ final class LeftoverRecordInvariant implements Invariant {
                 other ->
                     other.ref().name().equals(entry.ref().name())
                         && (other.sequence() > entry.before().getFirst().sequence()
+                            || (other.pending().firstStage() && other.sequence() == 0)
                             || other.at(Stage.UPGRADE, StageState.COMPLETE)
                             || (other.at(Stage.CONFIG, StageState.IN_PROGRESS)
                                 && succeeded(state, entry, other.ref(), Stage.UPGRADE))));

@@ -41,8 +41,14 @@ final class NeedlessCordonInvariant implements Invariant {
                     || job.key().inspection() == Inspection.STILL_NEEDS_INTERRUPT)
         .ifPresent(job -> notLive.put(job.uid(), job.key()));
     InspectionReport.of(context.state(), change)
-        .filter(report -> report.says("live"))
-        .ifPresent(report -> notLive.remove(report.job().uid()));
+        .ifPresent(
+            report -> {
+              if (report.says("live")) {
+                notLive.remove(report.job().uid());
+              } else if (report.says("drain") || report.says("interrupt")) {
+                notLive.put(report.job().uid(), report.key());
+              }
+            });
     context
         .cordonedFor(change)
         .filter(view -> !unconditional.contains(view.name()))

@@ -141,7 +141,7 @@ final class NodeOrderZeroInvariant implements Invariant {
     if (spec != null) {
       rollouts.ranWith(spec.configMap());
     }
-    boolean installs = key.stage() == Stage.APPLY || key.stage() == Stage.UPGRADE;
+    boolean installs = context.state().installs(key);
     Optional<String> rival =
         spec != null
                 && spec.ref().equals(key.ref())

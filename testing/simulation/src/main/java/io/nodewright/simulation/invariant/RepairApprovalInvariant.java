@@ -2,7 +2,6 @@ package io.nodewright.simulation.invariant;
 
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
-import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
@@ -42,7 +41,7 @@ final class RepairApprovalInvariant implements Invariant {
     context
         .createdJob(change)
         .map(JobFacts::key)
-        .filter(key -> key.stage() == Stage.APPLY)
+        .filter(context.state()::installs)
         .ifPresent(key -> applied(context, key, findings));
   }
 

@@ -6,6 +6,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -37,6 +38,7 @@ final class StageRunsOnceInvariant implements Invariant {
   private final Map<RunKey, FinishedRun> ended = new HashMap<>();
   private final Map<String, Instant> jobsKnew = new HashMap<>();
   private final Map<String, Instant> podsKnew = new HashMap<>();
+  private final Set<RunKey> repairable = new HashSet<>();
   private final Set<String> completePods = new HashSet<>();
   private final Map<String, Instant> causes = new HashMap<>();
 
@@ -112,9 +114,21 @@ final class StageRunsOnceInvariant implements Invariant {
         stage -> new RunKey(key.node(), report.job().ownerUid(), key.ref().key(), stage.word());
     if (report.callsForRepair(context.state())) {
       ended.remove(run.apply(Stage.APPLY));
+      repairable.add(run.apply(Stage.CONFIG));
     } else if (key.inspection() == Inspection.STILL_NEEDS_INTERRUPT && report.says("drain")) {
       ended.remove(run.apply(Stage.CONFIG));
     }
+  }
+
+  /// The skipped `apply` would have justified the later stages. `config` itself still needs a
+  /// cause.
+  private void startsAtConfig(JobFacts job) {
+    Function<Stage, RunKey> run =
+        stage -> new RunKey(job.key().node(), job.ownerUid(), job.key().ref().key(), stage.word());
+    if (repairable.remove(run.apply(Stage.CONFIG))) {
+      ended.remove(run.apply(Stage.CONFIG));
+    }
+    ended.remove(run.apply(Stage.POST_INTERRUPT));
   }
 
   private void finished(RunKey key, Host.StageRun run) {
@@ -130,6 +144,10 @@ final class StageRunsOnceInvariant implements Invariant {
   private void job(CheckContext context, Change<?> change) {
     if (change.before() == null) {
       jobsKnew.put(change.name(), context.decidedAt().minus(context.lag()));
+      context
+          .createdJob(change)
+          .filter(job -> job.key().stage() == Stage.CONFIG && context.state().installs(job.key()))
+          .ifPresent(this::startsAtConfig);
     }
     if (change.after() instanceof Job after) {
       boolean complete =

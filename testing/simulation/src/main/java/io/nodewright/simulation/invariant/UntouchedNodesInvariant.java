@@ -128,6 +128,9 @@ final class UntouchedNodesInvariant implements Invariant {
     return old.keySet().equals(now.keySet())
         && now.values().stream()
             .filter(entry -> !entry.equals(old.get(entry.ref())))
-            .allMatch(entry -> entry.stage() == Stage.APPLY && repairable.contains(entry.ref()));
+            .allMatch(
+                entry ->
+                    (entry.stage() == Stage.APPLY || entry.pending().firstStage())
+                        && repairable.contains(entry.ref()));
   }
 }

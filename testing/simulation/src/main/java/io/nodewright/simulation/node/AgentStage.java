@@ -22,11 +22,13 @@ final class AgentStage {
   private final Kubelet kubelet;
   private final StageIdentity identity;
   private final Mode mode;
+  private final boolean library;
 
   /// The steps that have not finished. The first one is running.
   private final Deque<PackageStep> remaining = new ArrayDeque<>();
 
-  AgentStage(Kubelet kubelet, StageIdentity identity) {
+  AgentStage(Kubelet kubelet, StageIdentity identity, boolean library) {
+    this.library = library;
     this.kubelet = kubelet;
     this.identity = identity;
     this.mode = Mode.of(identity.packaged().stage().word()).orElseThrow();
@@ -39,6 +41,9 @@ final class AgentStage {
       journal.begin();
     }
     remaining.clear();
+    if (library && mode == Mode.CONFIG) {
+      remaining.addAll(PackageStep.of(Mode.UPGRADE));
+    }
     remaining.addAll(PackageStep.of(mode));
     startNext(journal, run);
     if (remaining.size() > 1 && run.at().toEpochMilli() % 2 == 0) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.simulation.fault.PodInfo;
 import io.nodewright.simulation.fault.StepInfo;
@@ -42,7 +43,7 @@ final class PodSteps {
     this.agent =
         identity
             .filter(each -> !each.packaged().stage().isInterrupt())
-            .map(each -> new AgentStage(kubelet, each));
+            .map(each -> new AgentStage(kubelet, each, LibraryMark.on(pod)));
   }
 
   PodInfo facts() {
@@ -101,8 +102,16 @@ final class PodSteps {
         kubelet.now());
   }
 
-  /// The termination message of a step that ran to its end. Only an inspection has one.
+  /// The termination message of a step that ran to its end. Only an answer is reported.
   String report(StepInfo step, SortedMap<String, String> config) {
+    if (step.step() == Step.CHECK
+        && LibraryMark.answers(pod)
+        && !kubelet.faults().inspectionFails(step)) {
+      var packaged = identity.orElseThrow().packaged();
+      return new InspectionPod(
+              Inspection.STILL_NEEDS_INTERRUPT, packaged.nodeWright(), packaged.ref())
+          .report(kubelet.host(), pod.getSpec().getInitContainers().getLast(), config, false);
+    }
     return inspection
         .filter(_ -> step.step() == Step.WORK)
         .map(

@@ -8,6 +8,7 @@ import io.nodewright.api.job.JobViews;
 import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
+import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.RolloutRecord;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Invariant `V-quiet`: in a settled cluster, the operator writes nothing except for scheduled
@@ -142,12 +144,14 @@ final class QuietPeriod {
   }
 
   /// The record without the fields that a recheck of an unchanged host may update: its latest
-  /// result and the repair count.
+  /// result, the repair count, and the pin of a finished rollout.
   private static String withoutRecheckDetails(RolloutRecord record) {
     var packages = new TreeMap<>(record.inspections().packages());
     packages.replaceAll(
         (_, stored) ->
-            stored
+            stored.toBuilder()
+                .pins(roundPins(stored))
+                .build()
                 .with(stored.repairs().cleared())
                 .with(
                     Inspection.RECHECK,
@@ -158,6 +162,12 @@ final class QuietPeriod {
                         Instant.EPOCH,
                         "")));
     return RolloutAnnotation.write(record.withInspections(new NodeInspections(packages)));
+  }
+
+  private static SortedMap<String, String> roundPins(PackageInspections stored) {
+    SortedMap<String, String> pins = new TreeMap<>(stored.pins());
+    pins.keySet().removeIf(id -> id.startsWith("rollout-"));
+    return pins;
   }
 
   private long events() {

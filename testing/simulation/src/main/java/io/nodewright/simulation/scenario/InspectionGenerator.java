@@ -107,6 +107,9 @@ final class InspectionGenerator {
     if (random.roll(2, "judges uninstall", nodeWright, name) == 0) {
       draft.env(InspectionPod.JUDGES_UNINSTALL);
     }
+    if (random.roll(2, "library", nodeWright, name) == 0) {
+      draft.fromLibrary();
+    }
     InterruptDefinition own = from.interrupt();
     boolean updates =
         own != null

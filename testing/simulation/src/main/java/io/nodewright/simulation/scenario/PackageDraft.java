@@ -7,6 +7,7 @@ import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinitionBuilder;
 import io.nodewright.api.v1alpha1.RecheckSettings;
 import io.nodewright.api.v1alpha1.UninstallSettings;
+import io.nodewright.simulation.node.LibraryMark;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -135,6 +136,11 @@ public final class PackageDraft {
   /// Sets the package's only environment variable, `MODE`.
   public PackageDraft env(String value) {
     builder.env(List.of(new EnvVar("MODE", value, null)));
+    return this;
+  }
+
+  public PackageDraft fromLibrary() {
+    builder.gracefulShutdown(LibraryMark.GRACE.toSeconds() + "s");
     return this;
   }
 

@@ -138,6 +138,7 @@ class ChartTest {
         env("controllerManager.manager.env.jobTtlSucceeded=2h", "JOB_TTL_SUCCEEDED", "2h"),
         env("controllerManager.manager.env.jobTtlFailed=2h", "JOB_TTL_FAILED", "2h"),
         env("controllerManager.manager.env.jobStageTimeout=0", "JOB_STAGE_TIMEOUT", "0"),
+        env("controllerManager.manager.env.jobSucceededLimit=0", "JOB_SUCCEEDED_LIMIT", "0"),
         env("controllerManager.manager.env.jobBackoffLimit=0", "JOB_BACKOFF_LIMIT", "0"),
         env(
             "controllerManager.manager.env.publishLegacyMetrics=false",

@@ -3,7 +3,12 @@ package io.nodewright.systemtest.rollout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
@@ -15,6 +20,8 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +33,16 @@ class StandardLibraryTest {
 
   @Test
   @Tag("smoke")
-  void aTypoIsRolledBack() throws IOException {
-    try (RolloutCluster cluster = oneNodeWithoutRetries()) {
+  void aSysctlTakesTwoJobsAndATypoIsRolledBack() throws IOException {
+    Set<String> stages = ConcurrentHashMap.newKeySet();
+    try (RolloutCluster cluster = oneNodeWithoutRetries();
+        Watch _ = watchJobs(cluster, stages)) {
       rollOut(cluster, "sysctl.conf: vm.swappiness=11");
       String before = host(cluster);
       assertTrue(before.startsWith("0 reboots") && before.endsWith(", 11"), before);
+      assertEquals(Set.of("needs-interrupt", "config"), stages);
+      Path history = cluster.sandbox().node("node-0").file("/var/lib/skyhook/nw/history/host.json");
+      assertTrue(Files.readString(history).contains("\"current-version\": \"1.1.0\""));
 
       awaitRollbackOf(cluster, TYPO);
       assertEquals(before, host(cluster));
@@ -107,6 +119,45 @@ spec: {packages: {script: {image: nodewright.internal/script, version: 1.1.0}}}
       String host = host(cluster);
       assertTrue(host.startsWith("0 reboots") && !host.endsWith(", 11"), host);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void theJobLimitKeepsTheNewestJobAndRerunsNothing() throws IOException {
+    try (RolloutCluster cluster =
+        new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_SUCCEEDED_LIMIT", "1"))) {
+      rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
+
+      var pods = cluster.client().pods().inAnyNamespace();
+      cluster.until("one pod is left", () -> pods.list().getItems().size() == 1);
+
+      assertEquals(
+          "post-interrupt",
+          pods.list().getItems().getFirst().getMetadata().getLabels().get(Keys.STAGE));
+      assertEquals(Status.COMPLETE, cluster.status("nw").status());
+      assertEquals("1 reboots, ro iommu=pt, 11", host(cluster));
+    }
+  }
+
+  private static Watch watchJobs(RolloutCluster cluster, Set<String> stages) {
+    return cluster
+        .client()
+        .batch()
+        .v1()
+        .jobs()
+        .inAnyNamespace()
+        .watch(
+            new Watcher<>() {
+              @Override
+              public void eventReceived(Action action, Job job) {
+                stages.add(job.getMetadata().getLabels().get(Keys.STAGE));
+              }
+
+              @Override
+              public void onClose(WatcherException cause) {
+                stages.add(cause.toString());
+              }
+            });
   }
 
   private static RolloutCluster oneNodeWithoutRetries() throws IOException {

@@ -34,6 +34,11 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
         .filter(_ -> !answered && !node.hasOpenJob(spec.ref()));
   }
 
+  /// Whether the step will be asked again once `config` has completed.
+  public boolean asksAgain() {
+    return optional() && before() != InspectionOutcome.INTERRUPT;
+  }
+
   /// The package that the [#question] is about.
   PackageSpec asked() {
     return uninstall().optional() ? uninstall().asked() : spec;

@@ -96,7 +96,7 @@ public final class PackageRecordBackup {
         entry.sequence(),
         Collections.emptySortedMap(),
         entry.configDigest(),
-        entry.pending().withInterruptId(""));
+        entry.pending().afterFirstStage().withInterruptId(""));
   }
 
   /// Restores from the `managed` copies any fields that another tool dropped from `stored`.

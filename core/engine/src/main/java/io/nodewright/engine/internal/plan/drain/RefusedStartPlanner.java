@@ -59,7 +59,7 @@ public final class RefusedStartPlanner {
         replaced.records().stream()
             .filter(each -> each.ref().name().equals(name))
             .forEach(work::put);
-        if (entry.stage() == Stage.APPLY) {
+        if (entry.stage() == Stage.APPLY || entry.pending().firstStage()) {
           takeBackRepair(work, entry.ref());
         }
       }

@@ -76,13 +76,25 @@ record InspectionJobResult(
                     inspection,
                     "it timed out; raise the package's stageTimeout if it needs longer"))
             : lastPod(job)
-                .map(pod -> ofPod(inspection, job, pod, evidence.cause()))
+                .map(pod -> ofPod(inspection, job, pod, InspectionJob.CONTAINER, evidence.cause()))
                 .or(
                     () ->
                         Optional.of(failed(inspection, "its pod was deleted"))
                             .filter(_ -> !now.isBefore(givesUpAt(job))));
       }
     };
+  }
+
+  /// The answer that the check container of a complete `config` Job has reported, if any.
+  static Optional<InspectionJobResult> ofConfig(PendingInspection inspection, JobFacts job) {
+    String check = job.template().initContainers().getLast();
+    return lastPod(job)
+        .filter(
+            pod ->
+                container(pod, check).map(Attempt.Container::state).orElse(null)
+                        instanceof Attempt.ContainerState.Terminated agent
+                    && RESULT.matcher(agent.message()).lookingAt())
+        .map(pod -> ofPod(inspection, job, pod, check, ""));
   }
 
   /// When to stop waiting for the pod of a Job that has ended or is suspended; otherwise
@@ -107,8 +119,8 @@ record InspectionJobResult(
   }
 
   private static InspectionJobResult ofPod(
-      PendingInspection inspection, JobFacts job, Attempt pod, String cause) {
-    if (!(container(pod, InspectionJob.CONTAINER).map(Attempt.Container::state).orElse(null)
+      PendingInspection inspection, JobFacts job, Attempt pod, String name, String cause) {
+    if (!(container(pod, name).map(Attempt.Container::state).orElse(null)
         instanceof Attempt.ContainerState.Terminated agent)) {
       if (KubeletRejection.of(pod).filter(KubeletRejection::lacksCapacity).isPresent()) {
         return notStarted(inspection, "the node has no room: " + cause);

@@ -155,7 +155,8 @@ public final class InspectionPlanner {
     }
     if (!inspection.ready()
         || configDelivery.aboutToChange(inspection.spec())
-        || conflictsWithPlan(inspection)) {
+        || conflictsWithPlan(inspection)
+        || ConfigAnswer.take(inspection, work)) {
       return;
     }
     Refusal refusal = node.context().snapshot().refusals().get(inspection.key());

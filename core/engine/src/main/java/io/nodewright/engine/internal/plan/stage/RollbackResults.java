@@ -38,12 +38,14 @@ final class RollbackResults {
           ? Optional.of(JobResult.put(entry.with(StageState.COMPLETE, 0)))
           : Optional.empty();
     }
-    if (entry.installing() && neverStarted(job)) {
+    PackageRecord first =
+        entry.pending().firstStage() ? entry.toBuilder().stage(Stage.APPLY).build() : entry;
+    if (first.installing() && neverStarted(job)) {
       work.emit(
           EventType.UNINSTALL_SKIPPED,
           "Package [%s] is not uninstalled from node [%s], because its image could not be pulled"
               .formatted(ref.shown(), node.name()));
-      return Optional.of(uninstalled(entry.movedTo(Stage.UNINSTALL, spec), spec, node, work));
+      return Optional.of(uninstalled(first.movedTo(Stage.UNINSTALL, spec), spec, node, work));
     }
     return succeeded && spec.undo() == PackageSpec.Undo.REPLACE
         ? Optional.of(uninstalled(entry, spec, node, work))

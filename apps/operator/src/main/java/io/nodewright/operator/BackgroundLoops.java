@@ -1,6 +1,7 @@
 package io.nodewright.operator;
 
 import io.nodewright.controller.Controller;
+import io.nodewright.controller.action.SucceededJobLimit;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.Scheduler;
@@ -16,15 +17,15 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the background loops that send notifications and manage Alertmanager silences. They are
-/// independent of each other and never block a reconcile.
-record OutboundLoops(
+/// Runs the loops for notifications, Alertmanager silences and the Job limit. They are independent
+/// of each other and never block a reconcile.
+record BackgroundLoops(
     OperatorSettings settings,
     Controller controller,
     KubeApi api,
     WriteFence fence,
     Scheduler scheduler) {
-  private static final Logger LOG = LoggerFactory.getLogger(OutboundLoops.class);
+  private static final Logger LOG = LoggerFactory.getLogger(BackgroundLoops.class);
 
   /// The polling interval. It also keeps each receiver within Slack's limit of one message a
   /// second.
@@ -39,6 +40,17 @@ record OutboundLoops(
     if (!settings.notifications().receivers().isEmpty()) {
       Notifier notifier = new Notifier(settings, api, fence, scheduler, metrics);
       repeat("notifications", Duration.ZERO, () -> poll(notifier));
+    }
+    if (settings.succeededLimit() < Integer.MAX_VALUE) {
+      SucceededJobLimit limit =
+          new SucceededJobLimit(api, settings.namespace(), settings.succeededLimit());
+      repeat("deleting succeeded Jobs", INTERVAL, () -> poll(limit));
+    }
+  }
+
+  private void poll(SucceededJobLimit limit) {
+    if (controller.active()) {
+      limit.enforce(controller.caches().jobs(), scheduler.instant());
     }
   }
 
@@ -64,7 +76,7 @@ record OutboundLoops(
             poll.run();
             repeat(name, INTERVAL, poll);
           } catch (RuntimeException e) {
-            LOG.atError().setCause(e).log("{} failed with an internal error; retrying", name);
+            LOG.atError().setCause(e).log("{} failed; retrying in a minute", name);
             repeat(name, AFTER_ERROR, poll);
           }
         });
