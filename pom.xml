@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The product version: of the jars, images, plugin and chart. A test keeps Chart.yaml equal to it. -->
-    <revision>0.22.0</revision>
+    <revision>0.23.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -27,15 +27,22 @@ check_destination() {
     grep -qxF "$kind" <<<"$answer" || die "kind has no cluster $kind; create it with: kind create cluster --name $kind"
   elif command -v curl >/dev/null; then
     [[ ! $http ]] || scheme=http
-    answer=$(curl --silent --show-error --output /dev/null --max-time 20 "$scheme://${registry%%/*}/v2/" 2>&1) || status=$?
+    answer=$(curl --silent --show-error --output /dev/null --write-out '%{http_code}' --max-time 20 "$scheme://${registry%%/*}/v2/" 2>&1) || status=$?
     # Only a missing name or connection counts, because curl does not read a container engine's CAs.
-    ((status != 6 && status != 7 && status != 28)) || die "cannot reach the registry ${registry%%/*}: $answer"
+    ((status != 6 && status != 7 && status != 28)) || die "cannot reach the registry ${registry%%/*}: ${answer%$'\n'000}"
+    [[ $answer != 404 ]] || die "${registry%%/*} is not a registry: it answers 404 for /v2/"
+    if ((status == 35)) && [[ ! $registry =~ ^(localhost|127\.) || $engine ]]; then
+      note "warning: TLS with ${registry%%/*} failed; if it speaks only HTTP, add --plain-http"
+    fi
   fi
 }
 
 # Sets operator_tag and agent_tag.
 deliver_images() {
   local name tag platforms=linux/${architectures// /,linux/}
+  if [[ ! $engine && ! $kind ]]; then
+    (run images io.nodewright.images.ImagesMain push "$registry" --check ${http:+--plain-http})
+  fi
   note "building the images for $platforms"
   [[ $engine ]] || "$ROOT/nodewright" images --platform "$platforms" --prefix "$registry" --tag unbuilt --out "$INSTALL_WORK/images" >/dev/null
   for name in operator agent; do
@@ -61,7 +68,7 @@ deliver_layout() {
 }
 
 deliver_with_engine() {
-  local architecture image parts=() build insecure=''
+  local architecture image part parts=() build insecure=''
   if [[ $engine == podman ]]; then
     insecure=${http:+--tls-verify=false}
     # Podman 4.3 does not define this for FROM, and would need emulation.
@@ -88,7 +95,13 @@ deliver_with_engine() {
     "$engine" push ${insecure:+"$insecure"} "$image-$architecture"
   done
   "$engine" manifest rm "$image" >/dev/null 2>&1 || true # left by an earlier run
-  [[ $engine == podman ]] || insecure=${http:+--insecure}
-  "$engine" manifest create ${insecure:+"$insecure"} "$image" "${parts[@]}"
-  "$engine" manifest push ${insecure:+"$insecure"} "$image"
+  if [[ $engine == podman ]]; then
+    podman manifest create "$image"
+    for part in "${parts[@]}"; do podman manifest add ${insecure:+"$insecure"} "$image" "docker://$part"; done
+    podman manifest push --all ${insecure:+"$insecure"} "$image" "docker://$image"
+  else
+    insecure=${http:+--insecure}
+    "$engine" manifest create ${insecure:+"$insecure"} "$image" "${parts[@]}"
+    "$engine" manifest push ${insecure:+"$insecure"} "$image"
+  fi
 }

@@ -16,6 +16,7 @@ prepares the namespace, and installs the chart. Run it again to upgrade; your va
   -f, --values FILE    chart values; so are --set, --set-string and --set-json, as in Helm
   --engine NAME        build with docker or podman (default on systems without apt)
   --plain-http         use HTTP instead of HTTPS for the registry
+  --force-conflicts    with Helm 4, take back fields that were edited by hand
   --timeout DURATION   how long Helm waits for the operator (default: 5m)
   -y, --yes            do not ask for confirmation
 TEXT
@@ -52,10 +53,12 @@ TEXT
 install_options() {
   while (($#)); do
     case $1 in
+      --yes=* | --plain-http=* | --force-conflicts=*) die "${1%%=*} takes no value" ;;
       --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}"; continue ;;
       -h | --help) install_usage; exit ;;
       -y | --yes) yes=yes ;;
       --plain-http) http=yes ;;
+      --force-conflicts) values+=("$1") ;;
       --kind | --context | -n | --namespace | --engine | --timeout | -f | --values | --set | --set-string | --set-json)
         [[ ${2:--} != -* ]] || die "$1 needs a value; see ./nodewright install --help"
         case $1 in
@@ -73,6 +76,7 @@ install_options() {
   [[ $registry && ! $kind || $kind && ! $registry ]] || die 'give either a registry or --kind; see ./nodewright install --help'
   [[ $timeout =~ ^([0-9]+[hms])+$ ]] || die "--timeout $timeout: expected a duration such as 10m"
   [[ $namespace =~ ^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$ ]] || die "--namespace $namespace: use up to 63 lower-case letters, digits and hyphens"
+  [[ $registry != http://* ]] || die "$registry: omit http://, and add --plain-http"
   if [[ $kind ]]; then registry=kind.invalid/nodewright context=${context:-kind-$kind}; fi
   [[ $registry =~ ^[][A-Za-z0-9.:-]+(/[a-z0-9._-]+)*$ && ${registry%%/*} =~ [.:]|^localhost$ ]] ||
     die "$registry: expected a host and a lower-case path, without a scheme or tag, as in registry.example.com/team or docker.io/USER"
@@ -177,8 +181,11 @@ TEXT
 }
 
 explain_helm_failure() {
-  cluster get pods --namespace "$namespace" >&2 || true
+  local pods
+  pods=$(cluster get pods --namespace "$namespace") || true
+  echo "$pods" >&2
   cluster get events --namespace "$namespace" --field-selector type=Warning --sort-by .lastTimestamp | tail -n 5 >&2 || true
-  note "if the nodes need a login for $registry, create a docker-registry Secret in namespace $namespace and add --set imagePullSecret=NAME"
+  [[ $pods != *ImagePull* ]] ||
+    note "if the nodes need a login for $registry, create a docker-registry Secret in namespace $namespace and add --set imagePullSecret=NAME"
   die 'Helm failed. Fix the cause, and run this command again'
 }

@@ -69,7 +69,8 @@ class OutageTest {
     assertEquals(
         "tune: waiting, 0/0 nodes complete\n",
         cluster.run("rollout", "status", "tune", "--watch=false").out());
-    cluster.answersInSequence(TUNE, status("waiting"), "<html>", status("complete"));
+    cluster.answersInSequence(
+        TUNE, status("waiting"), status("waiting"), "<html>", status("complete"));
     assertEquals(
         "tune: complete, 0/0 nodes complete\n",
         cluster.run("rollout", "status", "-w", "tune").out());

@@ -29,8 +29,8 @@ class SafeguardFieldsTest {
           upstream's fields are not listed | new | '' | serial: true | '' | ''
           a safeguard is listed | new | '' | rollout: {pauseAt: [1]} | '' | rollout.pauseAt
           so is a field of a later CRD | new | '' | packages: {a: {later: 1}} | '' | packages.*.later
-          an edited copy drops what it lacks | new | '' | serial: true | rollout.pauseAt | ''
-          a later release's backup does not | new | '' | serial: true | rollout.later | rollout.later
+          a backup keeps what was lost | new | '' | serial: true | rollout.pauseAt | rollout.pauseAt
+          so does a later release's | new | '' | serial: true | rollout.later | rollout.later
           the user removes a field | rollout: {pauseAt: [1]} | rollout.pauseAt | '' | rollout.pauseAt | ''
           and applies that file again | '' | '' | '' | rollout.pauseAt | ''
           an edit keeps what was lost | '' | rollout.pauseAt | serial: true | rollout.pauseAt | rollout.pauseAt
@@ -53,11 +53,20 @@ class SafeguardFieldsTest {
   }
 
   @Test
+  void replacingTheObjectKeepsWhatWasLost() {
+    JsonNode annotations =
+        SafeguardFields.NODEWRIGHT.annotations(
+            YAML.readTree("spec: {}"), object("", "rollout.pauseAt"));
+
+    assertEquals("rollout.pauseAt", annotations.path(Keys.SAFEGUARDS).asString(""));
+  }
+
+  @Test
   void anUnknownFieldHoldsBothKinds() {
     JsonNode later = object("later: true", "later");
     List<String> expected =
         List.of(
-            "spec.later: needs a later release; upgrade the operator, and apply the manifest again. To continue without, remove the annotation nodewright.nvidia.com/safeguards");
+            "spec.later: needs a later release; upgrade the operator, and apply the manifest again. To continue without, set the annotation nodewright.nvidia.com/safeguards to \"\"");
 
     assertEquals(
         expected, NodeWrightViews.of(YAML.treeToValue(later, NodeWright.class)).specProblems());

@@ -1,11 +1,14 @@
 package io.nodewright.library;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// What the `configMap` of the package `host` does, as far as that is certain without a host.
@@ -17,9 +20,32 @@ public record HostConfig(Map<String, String> files) {
   private static final String BOOT_SYSCTLS =
       ".*(hugepages|_disabled|ptrace_scope).*|-?(?!-|net)[^=]*[*?\\[].*";
 
+  private static final String BOOT_SYSFS = ".*(hugepages|(kernel/mm|node)/.*[*?\\[]).*";
+
   /// The kernel takes these several times.
   private static final String REPEATED_ARGUMENTS =
       "acpi_osi|bond|cgroup_(dis|en)able|console|(.*[.])?dyndbg|ifname|ip|memmap|modprobe[.]blacklist|nameserver|pci|rd[.].*|systemd[.](mask|setenv|wants)|video|vlan";
+
+  private static final Pattern OPTION = Pattern.compile(" ([^ =]++) ?= ?(\"[^\"]*+\"|[^ ]++)");
+  private static final Pattern LIMIT = Pattern.compile("(.*[a-z])[ :=]++([^ :=]++)");
+
+  private static final Pattern SECOND_SYSCTL =
+      Pattern.compile(" (vm|net|fs|kernel|user|dev)[./][^ =]++ ?=");
+
+  private static final Map<String, String> KUBELET_SYSCTLS =
+      Map.of(
+          "vm.overcommit_memory",
+          "1",
+          "vm.panic_on_oom",
+          "0",
+          "kernel.panic",
+          "10",
+          "kernel.panic_on_oops",
+          "1",
+          "kernel.keys.root_maxkeys",
+          "1000000",
+          "kernel.keys.root_maxbytes",
+          "25000000");
 
   public HostConfig {
     files = Map.copyOf(files);
@@ -37,11 +63,35 @@ public record HostConfig(Map<String, String> files) {
       case "ulimit.conf", "units.conf", "revert-after" -> true;
       case "modules.conf" -> lines(key).containsAll(before.lines(key));
       case "sysctl.conf" -> matching(key, BOOT_SYSCTLS).equals(before.matching(key, BOOT_SYSCTLS));
+      case "sysfs.conf" -> matching(key, BOOT_SYSFS).equals(before.matching(key, BOOT_SYSFS));
+      case "grub.conf", "blacklist.conf", "module_options.conf", "mirrors.conf" ->
+          lines(key).equals(before.lines(key));
       case "files.conf" ->
           Stream.of(this, before)
               .allMatch(each -> each.matching("files.conf", ".* restart=.*").isEmpty());
       default -> false;
     };
+  }
+
+  /// Sysctls that are well formed, but that no host will take as they are meant.
+  public List<String> doubtfulSysctls() {
+    List<String> found = new ArrayList<>();
+    pairs(
+        "sysctl.conf",
+        " ?= ?",
+        (name, value) -> {
+          String required = KUBELET_SYSCTLS.getOrDefault(name.replace('/', '.'), value);
+          if (SECOND_SYSCTL.matcher(value).find()) {
+            found.add(
+                "sysctl.conf: the line of %s has a second setting; in YAML, write | in place of >"
+                    .formatted(name));
+          } else if (!required.equals(value)) {
+            found.add(
+                "sysctl.conf: the kubelet requires %s = %s; remove the line"
+                    .formatted(name, required));
+          }
+        });
+    return found;
   }
 
   /// Whether this package takes over the settings of another.
@@ -73,7 +123,26 @@ public record HostConfig(Map<String, String> files) {
         "units.conf",
         " ",
         (unit, state) -> all.put("unit " + unit.replaceFirst("[.]service$", ""), state));
-    pairs("files.conf", " ", (path, rest) -> all.put(path, text(rest.split(" ", 2)[0])));
+    pairs("files.conf", " ", (path, rest) -> all.put(path, file(rest)));
+    files.keySet().stream()
+        .filter(key -> key.startsWith("unit_"))
+        .forEach(key -> all.put(key, text(key).stripTrailing()));
+    pairs(
+        "mirrors.conf",
+        " ",
+        (registry, urls) -> all.put("the mirrors of " + registry, urls.split(" ca=", 2)[0]));
+    Stream.concat(
+            matching("module_options.conf", "[^ ]+ .*=.*").stream(),
+            matching("blacklist.conf", "options .*").stream())
+        .forEach(line -> moduleOptions(line.replaceFirst("^options ", ""), all));
+    lines("ulimit.conf").stream()
+        .map(LIMIT::matcher)
+        .filter(Matcher::matches)
+        .forEach(
+            limit ->
+                all.put(
+                    "limit " + limit.group(1),
+                    limit.group(2).replaceFirst("infinity|^-1$", "unlimited")));
     lines("modules.conf").forEach(name -> all.put("module " + name.replace('-', '_'), "loaded"));
     matching("blacklist.conf", "(blacklist )?[^ ]+")
         .forEach(
@@ -92,6 +161,25 @@ public record HostConfig(Map<String, String> files) {
               }
             });
     return all;
+  }
+
+  /// The content and mode that a line of `files.conf` gives its path. Only a host can compare
+  /// owners.
+  private String file(String settings) {
+    String[] words = settings.replaceFirst(" restart=.*", "").split(" ", -1);
+    return (words.length > 1 ? words[1].replaceFirst("^0", "") : "-") + " " + text(words[0]);
+  }
+
+  private static void moduleOptions(String line, Map<String, String> all) {
+    String module = line.split(" ", 2)[0];
+    OPTION
+        .matcher(line)
+        .results()
+        .forEach(
+            each ->
+                all.put(
+                    "module option " + (module + "." + each.group(1)).replace('-', '_'),
+                    each.group(2)));
   }
 
   private void pairs(String key, String separator, BiConsumer<String, String> action) {

@@ -23,6 +23,9 @@ class HostConfigTest {
       modules.conf | nbd                       | ''                             | false
       files.conf   | /a file_a                 | /b file_a                      | true
       files.conf   | /a file_a restart=b       | ''                             | false
+      sysfs.conf   | ''                        | kernel/mm/ksm/run = 1          | true
+      sysfs.conf   | ''                        | kernel/mm/hugepages/a/nr_* = 1 | false
+      grub.conf    | nosmt                     | nosmt # why                    | true
       grub.conf    | nosmt                     | nosmt                          | true
       grub.conf    | nosmt                     | ''                             | false
       """)
@@ -40,10 +43,26 @@ class HostConfigTest {
       sysfs.conf  | /sys/a/b=1      | a/b=2                       | /sys/a/b
       grub.conf   | quiet iommu=pt  | iommu=off quiet             | kernel argument iommu
       grub.conf   | console=tty0    | console=ttyS0               | ''
+      files.conf  | /x file_a 0640  | /x file_a                   | /x
+      files.conf  | /x file_a 0644  | /x file_a 644 restart=b     | ''
+      unit_a.path | [Path]          | [Unit]                      | unit_a.path
+      ulimit.conf | nofile: 1024    | nofile = 2048               | limit nofile
+      module_options.conf | a-b x=1 y=2 | options a_b y = 3 x=1   | module option a_b.y
       units.conf  | tuned masked    | tuned.service enabled       | unit tuned
       """)
   void conflicts(String key, String one, String other, String setting) {
     assertEquals(setting, String.join(", ", config(key, one).conflicts(config(key, other))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vm.overcommit_memory = 2, 1",
+    "vm.overcommit_memory = 1, 0",
+    "vm.dirty_ratio = 5 vm.swappiness = 10, 1",
+    "kernel.core_pattern = |/bin/dump --pid=%p, 0"
+  })
+  void doubtfulSysctls(String line, int count) {
+    assertEquals(count, config("sysctl.conf", line).doubtfulSysctls().size());
   }
 
   @Test

@@ -27,7 +27,13 @@ public final class SensitiveForms {
 
   /// A credential that follows its name, as in `.netrc` or on a command line.
   private static final Pattern ARGUMENT =
-      Pattern.compile("(?i)(?:passw(?:or)?d|secret|token|key)\\h++([^\\s\"'=:]++)");
+      Pattern.compile(
+          "(?i)(?:passw(?:or)?d|passphrase|pw|secret|token|key|bearer|\\bbasic)\\h++[\"']?([^\\s\"'=:]++)");
+
+  /// The password in curl's `--user`.
+  private static final Pattern USER_OPTION =
+      Pattern.compile(
+          "\\h(?:-[a-zA-Z]{0,8}[uU]|--(?:proxy-)?user)[\\h=]*+[\"']?[^\\s:]{1,256}+:([^\\s\"']++)");
 
   /// A whole line such as `user:password`, or one of `.pgpass`.
   private static final Pattern LAST_OF_COLON_FIELDS =
@@ -109,7 +115,10 @@ public final class SensitiveForms {
             .matcher(line)
             .results()
             .flatMap(each -> Stream.of(each.group(1), Encodings.fromUrl(each.group(1))));
-    Stream<String> last = LAST_OF_COLON_FIELDS.matcher(line).results().map(each -> each.group(1));
+    Stream<String> last =
+        Stream.of(LAST_OF_COLON_FIELDS, USER_OPTION)
+            .flatMap(pattern -> pattern.matcher(line).results())
+            .map(each -> each.group(1));
     return Stream.of(assigned, inUrls, last).flatMap(parts -> parts);
   }
 

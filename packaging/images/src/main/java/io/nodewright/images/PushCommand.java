@@ -59,11 +59,20 @@ final class PushCommand implements Callable<Integer> {
   @Option(names = "--plain-http", description = "Use HTTP instead of HTTPS. Implied for localhost.")
   private boolean plain;
 
+  @Option(names = "--check", description = "Only check that both repositories accept a push.")
+  private boolean check;
+
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException {
     Registry to = Registry.parse(registry, plain);
+    if (check) {
+      for (ImageDefinition program : ImageDefinition.ALL) {
+        pusher(to, program).requireAccess();
+      }
+      return 0;
+    }
     List<Upload> uploads = new ArrayList<>();
     for (ImageDefinition program : ImageDefinition.ALL) {
       List<ImageLayout> images = built(program);
@@ -75,10 +84,7 @@ final class PushCommand implements Callable<Integer> {
                 program.name(),
                 tag.isEmpty() ? full.substring(full.lastIndexOf(':') + 1) : tag,
                 images,
-                new ImagePusher(
-                    to,
-                    program.name(),
-                    new RegistryLogins(System.getenv(), this::warn).find(to, program.name()))));
+                pusher(to, program)));
       }
     }
     if (uploads.isEmpty()) {
@@ -92,6 +98,13 @@ final class PushCommand implements Callable<Integer> {
   }
 
   private record Upload(String name, String tag, List<ImageLayout> images, ImagePusher push) {}
+
+  private ImagePusher pusher(Registry to, ImageDefinition program) throws IOException {
+    return new ImagePusher(
+        to,
+        program.name(),
+        new RegistryLogins(System.getenv(), this::warn).find(to, program.name()));
+  }
 
   private List<Path> folders() {
     return from.isEmpty() ? List.of(ProjectFolder.images()) : from;

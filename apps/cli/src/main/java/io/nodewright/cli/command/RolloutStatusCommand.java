@@ -1,6 +1,9 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.internal.ReachWarnings;
+import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,10 +49,22 @@ final class RolloutStatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
-    if (watch) {
-      new WaitCommand(session, timeout).await(name, Status.COMPLETE, timeout.value());
+    WaitCommand wait = new WaitCommand(session, timeout);
+    NodeWrightView now = session.nodeWrights().get(name);
+    if (watch && now.deleting()) {
+      throw new Failure(
+          "nodewright \"%1$s\" is being deleted; to follow that, run kubectl wait --for=delete --timeout=1h nodewright/%1$s"
+              .formatted(name));
     }
-    session.console().result(WaitCommand.progress(session.nodeWrights().get(name)));
+    if (watch) {
+      wait.await(name, Status.COMPLETE, timeout.value());
+      now = session.nodeWrights().get(name);
+    }
+    session.console().result(WaitCommand.progress(now));
+    if (now.status().status() == Status.COMPLETE && now.status().completeNodes().equals("0/0")) {
+      session.console().warning(ReachWarnings.NO_NODE);
+    }
+    wait.requireRunning(now);
     return 0;
   }
 }

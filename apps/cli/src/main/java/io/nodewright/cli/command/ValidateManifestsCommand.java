@@ -30,7 +30,7 @@ final class ValidateManifestsCommand implements Callable<Integer> {
       names = {"-f", "--filename"},
       arity = "1..*",
       paramLabel = "<file>",
-      description = "YAML or JSON files or directories; - for stdin.")
+      description = "YAML or JSON files, or directories with their subdirectories; - for stdin.")
   private List<String> files = new ArrayList<>();
 
   ValidateManifestsCommand(Session session) {

@@ -150,6 +150,13 @@ final class WaitCommand implements Callable<Integer> {
     return false;
   }
 
+  /// Fails as a wait for completion would.
+  void requireRunning(NodeWrightView now) {
+    failIfRolledBack(now);
+    failIfStopped(now);
+    failIfPreflightsFail(now);
+  }
+
   static String progress(NodeWrightView now) {
     return "%s: %s, %s nodes complete%s"
         .formatted(
@@ -157,6 +164,11 @@ final class WaitCommand implements Callable<Integer> {
             now.status().status().word(),
             now.status().completeNodes(),
             current(now, RolloutStatus.AWAITING_APPROVAL)
+                .or(
+                    () ->
+                        current(now, "Stalled")
+                            .filter(
+                                each -> each.reason().equals(Verdict.Reason.SPEC_UNUSABLE.word())))
                 .map(each -> "; " + each.message())
                 .orElse(""));
   }

@@ -183,13 +183,25 @@ public final class Explanation {
     boolean allRejected = allRejected(nodeWright, decision.verdicts());
     List<Finding> findings =
         Stream.concat(
-                stored.rejectedForNode().stream(),
+                Stream.concat(
+                    unreportedSpecProblem(nodeWright, decision), stored.rejectedForNode().stream()),
                 decision.verdicts().stream()
                     .map(each -> withStoredDetails(nodeWright, each, stored, allRejected)))
             .distinct()
             .map(each -> new Finding(nodeWright, each))
             .toList();
     return new Report(nodeWright, findings, decision.drift());
+  }
+
+  /// Complete nodes wait for nothing, so none of them has this as its reason.
+  private Stream<Verdict> unreportedSpecProblem(String nodeWright, Decision decision) {
+    return nodeWright(nodeWright).stream()
+        .filter(
+            _ ->
+                decision.verdicts().stream()
+                    .noneMatch(each -> each.reason() == Reason.SPEC_UNUSABLE))
+        .flatMap(view -> view.specProblems().stream().limit(1))
+        .map(problem -> Verdict.onAllNodes("", Reason.SPEC_UNUSABLE, problem, ""));
   }
 
   /// Like [#of], with the packages' values masked where a step is quoted.

@@ -3,11 +3,13 @@ package io.nodewright.cli.migrate;
 import io.nodewright.cli.console.Failure;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -33,17 +35,26 @@ public record ManifestFile(String name, String text, Charset charset, boolean by
 
   /// Reads a file, standard input, or the YAML and JSON files directly in a directory.
   public static List<ManifestFile> read(String name) {
+    return read(name, 1);
+  }
+
+  /// Like [#read(String)], with the subdirectories that are not hidden.
+  public static List<ManifestFile> readTree(String name) {
+    return read(name, Integer.MAX_VALUE);
+  }
+
+  private static List<ManifestFile> read(String name, int depth) {
     try {
       if (name.equals(STDIN)) {
         return List.of(decode(name, System.in));
       }
       if (Files.isDirectory(Path.of(name))) {
-        return readDirectory(Path.of(name));
+        return readDirectory(Path.of(name), depth);
       }
       try (InputStream in = Files.newInputStream(Path.of(name))) {
         return List.of(decode(name, in));
       }
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | UncheckedIOException | InvalidPathException e) {
       throw new Failure("cannot read %s: %s".formatted(name, describe(e)));
     }
   }
@@ -85,11 +96,12 @@ public record ManifestFile(String name, String text, Charset charset, boolean by
     return name.equals(STDIN) ? "stdin" : name;
   }
 
-  private static List<ManifestFile> readDirectory(Path directory) throws IOException {
-    try (Stream<Path> entries = Files.list(directory)) {
+  private static List<ManifestFile> readDirectory(Path directory, int depth) throws IOException {
+    try (Stream<Path> entries = Files.walk(directory, depth, FileVisitOption.FOLLOW_LINKS)) {
       List<String> names =
           entries
               .filter(Files::isRegularFile)
+              .filter(file -> !directory.relativize(file).toString().matches("(.*/)?[.].*/.*"))
               .map(Path::toString)
               .filter(each -> each.matches("(?i).*\\.(yaml|yml|json)"))
               .sorted()

@@ -85,7 +85,8 @@ final class YamlEditor {
       if (!keys.add(YamlNodes.key(entry))) {
         throw failure(
             entry.getKeyNode(),
-            "duplicate key \"%s\"; separate objects with ---".formatted(YamlNodes.key(entry)));
+            "duplicate key \"%s\"; remove one, or separate objects with ---"
+                .formatted(YamlNodes.key(entry)));
       }
     }
   }

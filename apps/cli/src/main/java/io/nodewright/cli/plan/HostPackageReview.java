@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +54,17 @@ record HostPackageReview(ClusterModel cluster) {
 
   /// A warning for each pair of packages that disagree on a node.
   List<String> conflicts(NodeWrightView one, NodeWrightView other) {
+    return conflicts(
+        one,
+        other,
+        () ->
+            cluster.nodes().selectedBy(one).keySet().stream()
+                .filter(cluster.nodes().selectedBy(other)::containsKey)
+                .toList());
+  }
+
+  static List<String> conflicts(
+      NodeWrightView one, NodeWrightView other, Supplier<List<String>> sharedNodes) {
     List<String> found = new ArrayList<>();
     for (Use first : uses(one)) {
       for (Use second : uses(other)) {
@@ -62,13 +74,10 @@ record HostPackageReview(ClusterModel cluster) {
             || second.config().replaces(first.nodeWright(), first.name())) {
           continue;
         }
-        List<String> nodes =
-            cluster.nodes().selectedBy(one).keySet().stream()
-                .filter(cluster.nodes().selectedBy(other)::containsKey)
-                .toList();
+        List<String> nodes = sharedNodes.get();
         if (!nodes.isEmpty()) {
           found.add(
-              "%s give different values to %s, so one of them fails on %s; use one value in both, or remove it in one"
+              "%s give different values to %s, so only one of them can take effect on %s; use one value in both, or remove it in one"
                   .formatted(
                       Stream.of(first, second)
                           .map(each -> each.nodeWright() + "/" + each.name())

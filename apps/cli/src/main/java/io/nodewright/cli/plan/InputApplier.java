@@ -7,6 +7,7 @@ import io.nodewright.api.admission.RecordedPackages;
 import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
 import io.nodewright.api.admission.TimeoutFields;
+import io.nodewright.api.internal.ReachWarnings;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyRules;
@@ -99,6 +100,8 @@ final class InputApplier {
                 view, RecordedPackages.onNodes(view, cluster.nodes().all().values()))
             .warnings()
             .forEach(each -> notices.warn(name + ": " + each.message()));
+        ReachWarnings.leftBehind(view, cluster.nodes().all().values())
+            .ifPresent(text -> notices.warn(name + ": " + text));
       }
       cluster.nodeWrights().delete(name);
       resources.add(

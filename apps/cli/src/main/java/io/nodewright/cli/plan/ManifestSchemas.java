@@ -22,11 +22,18 @@ final class ManifestSchemas {
       """
       type: object
       required: [name]
+      additionalProperties: false
+      patternProperties:
+        ^(namespace|generateName|uid|resourceVersion|generation|selfLink|finalizers|ownerReferences|managedFields)$: {}
+        ^(creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds)$: {}
       properties:
         name: {type: string, maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'}
         labels: {type: object, additionalProperties: {type: string}}
         annotations: {type: object, additionalProperties: {type: string}}
       """;
+
+  private static final String DURATIONS =
+      "soak|every|duration|maxDuration|drainDelay|gracePeriod|gracefulShutdown|.*Timeout";
 
   private static final List<JsonNode> CRDS =
       Stream.concat(Crds.yaml().stream(), Crds.legacyYaml().stream())
@@ -114,6 +121,8 @@ final class ManifestSchemas {
     } else if (path.equals(List.of("metadata", "name")) && error.getKeyword().equals("pattern")) {
       message =
           "use lower-case letters, digits, hyphens and dots, and start and end with a letter or digit";
+    } else if (path.contains("resources") && error.getKeyword().equals("pattern")) {
+      message = "not a quantity; use e.g. 500m or 128Mi";
     } else if (error.getKeyword().matches("minimum|maximum")) {
       message =
           "must be at %s %d"
@@ -123,7 +132,10 @@ final class ManifestSchemas {
     } else if (error.getKeyword().equals("type")
         && error.getSchemaNode().asString("").equals("string")
         && error.getInstanceNode().isValueNode()) {
-      message = StrictJson.NEEDS_QUOTES;
+      message =
+          path.getLast().matches(DURATIONS) && !path.contains("configMap")
+              ? "a duration needs a unit, as in 10m"
+              : StrictJson.NEEDS_QUOTES;
     }
     return new Violation("", String.join(".", path), message);
   }

@@ -26,7 +26,9 @@ import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,6 +44,7 @@ public final class OfflineValidation {
 
   private final List<String> errors = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final Map<String, String> sources = new HashMap<>();
   private final Instant now;
   private int objects;
 
@@ -58,7 +61,7 @@ public final class OfflineValidation {
     OfflineValidation all = new OfflineValidation(now);
     List<ManifestFile> files = new ArrayList<>();
     List<Kustomization> kustomizations = new ArrayList<>();
-    paths.forEach(path -> all.attempt(() -> files.addAll(ManifestFile.read(path))));
+    paths.forEach(path -> all.attempt(() -> files.addAll(ManifestFile.readTree(path))));
     files.forEach(file -> all.attempt(() -> Kustomization.of(file).ifPresent(kustomizations::add)));
     files.stream()
         .distinct()
@@ -97,6 +100,7 @@ public final class OfflineValidation {
           new ManifestObject(lines.of(prefix, 0), (ObjectNode) JSON.readTree(json.toString()));
       if (PlanInput.relevant(object)) {
         objects++;
+        ManifestMistakes.of(json).forEach(each -> report(each, lines, prefix));
         removeNulls(object.json());
         object.json().remove("status");
         attempt(() -> violations(object).forEach(each -> report(each, lines, prefix)));
@@ -135,14 +139,26 @@ public final class OfflineValidation {
     if (!malformed.isEmpty()) {
       return malformed;
     }
-    kind.recordSafeguards(object.json(), JSON.missingNode());
     try {
       Review review = review(kind, object);
       review.warnings().forEach(each -> warnings.add(object.source() + ": " + each.message()));
+      warnIfRepeated(object);
       return review.violations();
     } catch (JacksonException e) {
       return List.of(
           new Violation("", StrictJson.path(e), "the value has the wrong type or is out of range"));
+    }
+  }
+
+  /// Only a warning, because the files may be for different clusters.
+  private void warnIfRepeated(ManifestObject object) {
+    String first =
+        sources.putIfAbsent(
+            object.apiVersion() + object.kind() + " " + object.name(), object.source());
+    if (first != null) {
+      warnings.add(
+          "%s: %s %s is also in %s; in one cluster, the later replaces the earlier"
+              .formatted(object.source(), object.kind(), object.name(), first));
     }
   }
 
@@ -172,6 +188,9 @@ public final class OfflineValidation {
       warnings.add(
           new Warning("", ReachWarnings.NO_BUDGET + ", unless a MaintenancePolicy limits them"));
     }
+    HostPackageReview.conflicts(view, view, () -> List.of("each node")).stream()
+        .distinct()
+        .forEach(text -> warnings.add(new Warning("", text)));
     // The webhook leaves some fields to the CRD's CEL rules. The operator checks those again.
     Stream<Violation> others =
         view.specProblems().stream()

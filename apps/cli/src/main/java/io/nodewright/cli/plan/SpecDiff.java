@@ -66,6 +66,9 @@ final class SpecDiff {
       now.subList(delta.getTarget().getPosition(), delta.getTarget().last() + 1)
           .forEach(line -> added.add("+ " + line));
     }
+    if (removed.isEmpty() && added.isEmpty() && before.isString() && after.isString()) {
+      return List.of("  (only line endings differ)");
+    }
     return Stream.concat(removed.stream(), added.stream()).toList();
   }
 

@@ -20,6 +20,8 @@ record ClusterWarnings(
     AdmissionContext context, LiveLookups lookUps, BestEffortLookups bestEffort) {
 
   List<String> ofNodeWright(NodeWright nodeWright) {
+    Callable<Optional<String>> left =
+        () -> ReachWarnings.leftBehind(NodeWrightViews.of(nodeWright), context.nodes().get());
     ControlPlaneWarning rule =
         new ControlPlaneWarning(
             context.settings(),
@@ -33,7 +35,12 @@ record ClusterWarnings(
                 NodeWrightViews.of(nodeWright), rule.nodes(), lookUps::maintenancePolicies);
     Callable<Optional<String>> groups =
         () -> GroupWarning.of(NodeWrightViews.of(nodeWright), rule.nodes());
-    return bestEffort.results(List.of(warning, reach, groups)).stream()
+    return bestEffort
+        .results(
+            nodeWright.isMarkedForDeletion()
+                ? List.of(left)
+                : List.of(warning, reach, groups, left))
+        .stream()
         .flatMap(Optional::stream)
         .toList();
   }

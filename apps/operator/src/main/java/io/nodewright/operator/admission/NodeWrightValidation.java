@@ -7,6 +7,7 @@ import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
@@ -14,7 +15,8 @@ import java.util.function.Function;
 ///
 /// @param recorded finds the nodes that have state for the stored object's packages
 /// @param policies given a name, tells whether that DeploymentPolicy exists
-/// @param clusterWarnings the warnings about a new, valid spec that depend on the cluster's nodes
+/// @param clusterWarnings the warnings about a valid spec or a deletion that depend on the
+///   cluster's nodes
 record NodeWrightValidation(
     Function<NodeWright, RecordedPackages> recorded,
     Function<String, PolicyPresence> policies,
@@ -25,8 +27,10 @@ record NodeWrightValidation(
   public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
       NodeWright stored = stored(request);
+      stored.getMetadata().setDeletionTimestamp(Instant.EPOCH.toString()); // as it will be
       return AdmissionResponse.of(
-          NodeWrightRules.onDelete(NodeWrightViews.of(stored), recorded.apply(stored)));
+              NodeWrightRules.onDelete(NodeWrightViews.of(stored), recorded.apply(stored)))
+          .withWarnings(clusterWarnings.apply(stored));
     }
     NodeWright written;
     try {

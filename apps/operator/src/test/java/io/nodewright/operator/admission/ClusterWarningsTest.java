@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.nodewright.api.Keys;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.RecordedPackages;
 import io.nodewright.api.maintenance.MaintenancePolicies;
@@ -228,6 +229,19 @@ class ClusterWarningsTest {
         List.of(),
         accepted(
             installed, delete(REBOOT.replace("image:", "uninstall: {enabled: true}, image:"))));
+  }
+
+  @Test
+  void aHostThatHasLeftTheSelectorIsNamed() {
+    String state =
+        "{\"grub|1.0.0\":{\"name\":\"grub\",\"version\":\"1.0.0\",\"image\":\"grub\",\"stage\":\"config\",\"state\":\"complete\"}}";
+    node("a", "pool: gpu", 0);
+    node("b", "}, annotations: {%s: '%s'".formatted(Keys.nodeState("x"), state), 0);
+    String narrowed = "nodeSelectors: {matchLabels: {pool: gpu}}, " + REBOOT;
+    List<String> stays = List.of("its changes stay on the hosts .* matches .b.; .*");
+
+    assertLinesMatch(stays, accepted(nodeWrights, update(REBOOT, narrowed)));
+    assertLinesMatch(stays, accepted(nodeWrights, delete(narrowed)));
   }
 
   private static AdmissionRequest delete(String spec) {

@@ -1,7 +1,10 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -63,12 +66,21 @@ public final class NodeWrightRules {
 
   /// A deletion is always accepted. The warnings say what it leaves on the hosts.
   public static Review onDelete(NodeWrightView stored, RecordedPackages recorded) {
-    return new Review(
-        "",
-        List.of(),
-        stored.spec().packages().values().stream()
-            .flatMap(each -> NodeWrightWarnings.staysOnHosts(each, recorded).stream())
-            .toList());
+    Collection<PackageSpec> packages = stored.spec().packages().values();
+    List<Warning> warnings = new ArrayList<>();
+    packages.forEach(
+        each -> NodeWrightWarnings.staysOnHosts(each, recorded).ifPresent(warnings::add));
+    if ((stored.paused() || stored.disabled() || !stored.specProblems().isEmpty())
+        && packages.stream()
+            .anyMatch(
+                each -> each.uninstallEnabled() && !recorded.nodesWith(each.name()).isEmpty())) {
+      warnings.add(
+          new Warning(
+              "W21",
+              "its uninstall does not run while it is paused, disabled or invalid; see kubectl nodewright explain "
+                  + stored.name()));
+    }
+    return new Review("", List.of(), warnings);
   }
 
   private static String prefix(NodeWrightWrite write) {

@@ -2,6 +2,7 @@ package io.nodewright.api.admission;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.internal.SafeguardFields;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
@@ -14,6 +15,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Version;
 import io.nodewright.engine.revision.PackageEdits;
+import io.nodewright.library.HostConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +51,13 @@ final class NodeWrightWarnings {
     warnings.drainConfig();
     warnings.statusSelector();
     warnings.rollbackTo();
+    SafeguardFields.NODEWRIGHT
+        .problem(write.metadata(), write.spec())
+        .ifPresent(
+            text -> warnings.found.add(new Warning("W20", "the NodeWright is held: " + text)));
     warnings.eachPackage(warnings::library);
     write.packagesAfter().values().forEach(warnings::untestedEdit);
+    write.packagesAfter().values().forEach(warnings::sysctls);
     write.packagesBefore().values().stream()
         .filter(each -> !write.packages().containsKey(each.name()) && !write.rollsBack())
         .forEach(
@@ -252,6 +259,14 @@ final class NodeWrightWarnings {
     LibraryRules.unusedKeys(now).forEach(text -> add("W14", name, text));
     if (!uninstallRequested(now)) {
       LibraryRules.outdated(now).ifPresent(text -> add("W18", name, text));
+    }
+  }
+
+  private void sysctls(PackageSpec now) {
+    if (now.image().equals(HostConfig.IMAGE)) {
+      new HostConfig(now.configMap())
+          .doubtfulSysctls()
+          .forEach(text -> add("W22", now.name(), text));
     }
   }
 

@@ -6,12 +6,14 @@ import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Texts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Warns when a NodeWright reaches no node, or may take all of its nodes down together.
+/// Warns when a NodeWright reaches no node, leaves nodes behind, or may take all of its nodes down
+/// together.
 public final class ReachWarnings {
   public static final String NO_NODE = "nodeSelectors matches no Linux node";
   public static final String NO_BUDGET =
@@ -51,6 +53,24 @@ public final class ReachWarnings {
                 node ->
                     limits.stream().noneMatch(each -> each.nodeSelector().matches(node.labels())));
     return Optional.of(NO_BUDGET).filter(_ -> exposed);
+  }
+
+  /// Names the nodes that have its packages, but that no uninstall will reach.
+  public static Optional<String> leftBehind(NodeWrightView view, Collection<NodeView> nodes) {
+    List<String> left =
+        nodes.stream()
+            .filter(node -> !view.spec().nodeSelector().matches(node.labels()))
+            .filter(
+                node ->
+                    !node.record(view.name()).entries().isEmpty()
+                        || !node.record(view.name()).managedEntries().isEmpty())
+            .map(NodeView::name)
+            .toList();
+    return left.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "its changes stay on the hosts that nodeSelectors no longer matches (%s); to undo them, uninstall while they are selected"
+                .formatted(Texts.some(left)));
   }
 
   public static boolean interruptsWithoutBudget(NodeWrightView view) {

@@ -40,17 +40,15 @@ public enum SafeguardFields {
   }
 
   /// The annotations that a write should store. A field that the write itself removes is no longer
-  /// listed. One that was already missing stays listed, until the annotation is removed.
+  /// listed. One that was already missing stays listed, until the annotation is set to "". Its
+  /// absence means nothing, because `kubectl replace` drops it.
   ///
   /// @param stored a `MissingNode` if the object is new
   public ObjectNode annotations(JsonNode written, JsonNode stored) {
-    SortedSet<String> fields = listed(written);
-    if (stored.isObject()) {
-      fields.retainAll(listed(stored));
-      fields.removeAll(used(stored.path("spec")));
-    } else {
-      // An edited copy of another resource may list fields that its author has removed.
-      fields.removeIf(this::known);
+    SortedSet<String> fields = listed(stored.isObject() ? stored : written);
+    fields.removeAll(used(stored.path("spec")));
+    if (written.at("/metadata/annotations").has(Keys.SAFEGUARDS) && listed(written).isEmpty()) {
+      fields.clear();
     }
     used(written.path("spec")).stream()
         .filter(field -> recorded.matcher(field).matches() || !known(field))
@@ -74,11 +72,11 @@ public enum SafeguardFields {
       return Optional.empty();
     }
     return Optional.of(
-        "spec.%s: %s apply the manifest again. To continue without, remove the annotation %s"
+        "spec.%s: %s apply the manifest again. To continue without, set the annotation %s to \"\""
             .formatted(
                 String.join(", spec.", missing),
                 missing.stream().allMatch(this::known)
-                    ? "was set, but is gone, as happens under an earlier release's CRD;"
+                    ? "was set, but is gone, as happens under an earlier release's CRD; with the current chart,"
                     : "needs a later release; upgrade the operator, and",
                 Keys.SAFEGUARDS));
   }

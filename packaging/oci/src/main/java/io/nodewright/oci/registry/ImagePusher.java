@@ -41,6 +41,12 @@ public final class ImagePusher {
     return client.manifestBeforePush(tag, RepositoryClient.IMAGES).map(StoredManifest::digest);
   }
 
+  /// Fails unless the login may push, which only an upload shows. It sends an SBOM's empty config.
+  public void requireAccess() throws IOException {
+    byte[] empty = {'{', '}'};
+    client.upload(LayerPacker.digest(empty), empty);
+  }
+
   /// Pushes the images under one tag, as an index if there are several.
   ///
   /// @return the digest that the tag points to

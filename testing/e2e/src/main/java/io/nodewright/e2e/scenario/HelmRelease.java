@@ -16,10 +16,11 @@ public record HelmRelease(RealCluster cluster, Distribution release) {
   /// The name of the operator's Deployment and ServiceAccount.
   public static final String MANAGER = "nodewright-controller-manager";
 
-  /// Installs the chart and waits until its pods are ready.
+  /// Installs the chart, or replaces it, and waits until its pods are ready.
   public void install(String tag) throws IOException {
     List<String> words =
-        new ArrayList<>(List.of("install", "nodewright", "--create-namespace", "--wait"));
+        new ArrayList<>(
+            List.of("upgrade", "--install", "nodewright", "--create-namespace", "--wait"));
     words.addAll(release.chart());
     words.addAll(values());
     if (!release.published()) {

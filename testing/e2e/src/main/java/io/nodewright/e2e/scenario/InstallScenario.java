@@ -17,7 +17,7 @@ public record InstallScenario(RealCluster cluster, HelmRelease release, Path pro
 
   private static final String NAME = "kernel-tune";
 
-  /// Runs the scenario on a cluster without the chart, and removes the chart again.
+  /// Runs the scenario on a cluster without the chart.
   public String run() throws IOException {
     install();
     List<String> pods = operatorPods();
@@ -49,7 +49,6 @@ public record InstallScenario(RealCluster cluster, HelmRelease release, Path pro
           !bootsWithArgument(cluster.nodes().get(i)), "the deletion has left the kernel argument");
     }
     command("kubectl", "label", "nodes", "--all", "pool-");
-    new UninstallScenario(cluster, release).run();
     return "installed twice; the example changed each host, and its deletion restored them";
   }
 

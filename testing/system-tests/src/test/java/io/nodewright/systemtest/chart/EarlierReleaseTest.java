@@ -74,7 +74,7 @@ class EarlierReleaseTest {
         "the field is gone",
         TIMEOUT,
         () -> !canary().get().getSpec().toString().contains("pauseAt=["));
-    annotate("example.com/touched", "\"true\"");
+    annotate("example.com/touched", "true");
 
     Await.until(
         "the operator has reacted",
@@ -83,7 +83,7 @@ class EarlierReleaseTest {
             status().contains("spec.rollout.pauseAt: was set, but is gone") || changedHosts() == 2);
     assertEquals(1, changedHosts());
 
-    annotate(Keys.SAFEGUARDS, "null");
+    annotate(Keys.SAFEGUARDS, "");
     Await.until("the rollout continues without it", TIMEOUT, () -> changedHosts() == 2);
   }
 
@@ -95,11 +95,11 @@ class EarlierReleaseTest {
         .count();
   }
 
-  private void annotate(String key, String json) {
+  private void annotate(String key, String value) {
     canary()
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\":{\"annotations\":{\"%s\":%s}}}".formatted(key, json));
+            "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(key, value));
   }
 
   private String status() {

@@ -74,7 +74,7 @@ class InstallCommandTest {
     programs.add(KubeProgram.HELM);
     ProcessBuilder builder =
         new ProcessBuilder("bash", "-c", command + " </dev/null 2>&1")
-            .directory(Helm.CHART.getParent().toFile());
+            .directory(Helm.CHART.resolve("..").toFile());
     builder.environment().put("KUBECONFIG", sandbox.kubeconfig().toString());
     builder
         .environment()

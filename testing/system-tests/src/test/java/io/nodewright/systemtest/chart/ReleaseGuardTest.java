@@ -38,7 +38,7 @@ class ReleaseGuardTest {
                   "bash",
                   "-c",
                   ". tools/lib/release.sh; die() { echo \"$*\"; exit 1; }; require_unpublished")
-              .directory(Helm.CHART.getParent().toFile());
+              .directory(Helm.CHART.resolve("..").toFile());
       guard
           .environment()
           .putAll(

@@ -11,6 +11,7 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RolloutSettings;
@@ -172,9 +173,14 @@ public final class OnFailureCheck implements AdmissionCheck {
 
   private String remedy() {
     ReconcileContext context = scope.context();
+    // For a first revision, undo offers the uninstall.
     boolean undoable =
         !context.view().rollback().active()
-            && context.revision().stored().rollbackTarget(context.revision().id()).isPresent();
+            && (context.revision().stored().rollbackTarget(context.revision().id()).isPresent()
+                || (context.revision().stored().all().size() == 1
+                    && !context.revision().complete()
+                    && context.packages().values().stream()
+                        .allMatch(PackageSpec::uninstallEnabled)));
     NodeFailure first = failures.getFirst();
     boolean deleted = first.kind() == NodeFailure.Kind.DELETED;
     if (context.view().paused() && new RollbackTrigger(scope).due(failures).isPresent()) {
