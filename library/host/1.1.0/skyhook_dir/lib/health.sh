@@ -84,6 +84,9 @@ sandbox_problem() {
       if (verbose && !started && failures >= 3 && pods >= 2) print "containerd starts no pod (" substr(error, 1, 160) ")" }'
 }
 
+# No new pod follows a live change, so nothing else would notice a limit such as user.max_ipc_namespaces.
+creates_namespaces() { unshare --ipc --net --uts --mount --pid --fork true 2>/dev/null; }
+
 # Prints the default gateways and the name servers, which answer during a control-plane outage.
 neighbors() {
   {
@@ -114,6 +117,7 @@ record_baseline() {
     [[ $(route_to "$address") == local* ]] || ! neighbor_answers "$address" 2 || : >"$1/neighbors/$address" &
     probes+=($!)
   done
+  ! creates_namespaces || : >"$1/namespaces"
   ! kubelet_is_connected || : >"$1/connected"
   [[ $(kubelet_problem) ]] || unit_of_process "$(kubelet_process)" >"$1/kubelet"
   socket=$(runtime_socket) api=$(remote_api_server)
@@ -158,6 +162,7 @@ health_problem() {
     [[ -z $(kubelet_process) ]] || socket=$(runtime_socket)
     problem=$(runtime_problem "$socket")
     [[ $problem ]] || problem=$(sandbox_problem "$invocation")
+    [[ $problem || ! -e $1/namespaces ]] || creates_namespaces || problem='the kernel refuses the namespaces of a new pod'
   fi
   if [[ -z $problem && -e $1/kubelet ]]; then
     problem=$(kubelet_problem)

@@ -29,6 +29,15 @@ test_a_runtime_that_starts_no_pod_is_reverted() {
   grep -q 'containerd starts no pod (failed to get sandbox image' /output
 }
 
+test_a_kernel_that_refuses_new_namespaces_is_reverted() {
+  change_with_containerd
+  stub unshare '! grep -rqs GOOD /etc/systemd/system/kubelet.service.d' # the real limit would hold for the whole machine
+  run_watchdog 30
+  rm /usr/local/sbin/unshare
+  is_refused config
+  grep -q 'the kernel refuses the namespaces of a new pod' /output
+}
+
 test_a_runtime_that_answers_slowly_reverts_nothing() {
   change_with_containerd
   stub timeout '[[ $2 != ctr ]] || (($1 > 60)) || exit 124' 'exec /usr/bin/timeout "$@"' # as if ctr took a minute

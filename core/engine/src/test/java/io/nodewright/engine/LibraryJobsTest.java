@@ -119,4 +119,34 @@ class LibraryJobsTest extends InspectionFixture {
     assertTrue(ran("n1").contains("config app:1.0.0"));
     assertComplete();
   }
+
+  @Test
+  void aStartIsRememberedAfterItsPodIsGone() {
+    install(spec(app("1.0.0").fromLibrary()));
+    edit(spec(app("2.0.0").fromLibrary().config("a", "1")));
+    fail("n1");
+    edit(spec(app("2.0.0").fromLibrary().config("a", "2")))
+        .waiting("n1", "app", "ImagePullBackOff")
+        .settle();
+
+    undo(spec(app("1.0.0").fromLibrary())).runToCompletion();
+
+    assertEquals("uninstall app:2.0.0", ran("n1").getFirst());
+  }
+
+  @Test
+  void anEditDoesNotCountAsAStart() {
+    install(spec(app("1.0.0").fromLibrary()));
+    for (String value : List.of("1", "2")) {
+      edit(spec(app("2.0.0").fromLibrary().config("a", value)))
+          .waiting("n1", "app", "ImagePullBackOff")
+          .settle()
+          .wait(Duration.ofMinutes(5))
+          .settle();
+    }
+
+    undo(spec(app("1.0.0").fromLibrary())).runToCompletion();
+
+    assertEquals("config app:1.0.0", ran("n1").getFirst());
+  }
 }

@@ -20,6 +20,8 @@ import java.util.SortedMap;
 /// @param judgesEdits whether its `needs-interrupt` step can tell which config edits need the
 ///   interrupt
 /// @param judgesUninstall whether that step can tell the same of an uninstall
+/// @param answersInConfig whether that step may run in the `config` Job. It must keep no state, and
+///   `config` must itself notice a host that can start no new pod.
 /// @param modes the keys of `modes` in its config.json
 public record LibraryPackage(
     String name,
@@ -31,6 +33,7 @@ public record LibraryPackage(
     String includes,
     boolean judgesEdits,
     boolean judgesUninstall,
+    boolean answersInConfig,
     Set<String> modes,
     List<ConfigKey> keys) {
 
@@ -55,6 +58,7 @@ public record LibraryPackage(
         first.get("Includes"),
         first.get("Judges-Edits").equals("yes"),
         first.get("Judges-Uninstall").equals("yes"),
+        first.get("Answers-In-Config").equals("yes"),
         files.modes(),
         schema.stream().skip(1).map(ConfigKey::new).toList());
   }

@@ -42,7 +42,10 @@ final class InspectionSpecs {
         LibrarySpecs.find(stored)
             // Another agent may have other steps.
             .filter(_ -> NullDefaults.text(stored.agentImageOverride()).isEmpty())
-            .map(found -> new KnownSteps(found.lacks("apply"), found.lacks("upgrade"), true))
+            .map(
+                found ->
+                    new KnownSteps(
+                        found.lacks("apply"), found.lacks("upgrade"), found.answersInConfig()))
             .orElse(KnownSteps.NONE));
   }
 

@@ -3,6 +3,7 @@ package io.nodewright.api.seen;
 import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import java.util.Optional;
 import java.util.Set;
@@ -97,7 +98,14 @@ public class EnqueueRules {
 
   private void attempt(OwnedAttempt now) {
     // An inspection's result is in its Pod, whose last update may arrive after the Job's.
-    if (!healthy(now.attempt()) || (now.key().inspects() && !now.alive())) {
+    // So is the answer of a `config`, for which only a finished Job waits.
+    boolean answers =
+        now.key().inspects()
+            || (now.key().stage() == Stage.CONFIG
+                && jobs.ofUid(now.jobUid())
+                    .filter(job -> !job.unfinished() && !job.deleting())
+                    .isPresent());
+    if (!healthy(now.attempt()) || (answers && !now.alive())) {
       enqueueOwner(now);
     }
   }

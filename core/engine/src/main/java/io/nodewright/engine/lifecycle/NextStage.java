@@ -148,7 +148,10 @@ public sealed interface NextStage {
   /// Whether to run `upgrade` rather than `apply`. That needs a lower version that is fully
   /// installed, so an unfinished `apply` or an uninstall rules it out.
   private static boolean upgrades(PackageRecord previous, PackageSpec spec) {
-    if (previous.inUninstallCycle() || (previous.installing() && previous.stage() == Stage.APPLY)) {
+    boolean applies =
+        previous.stage() == Stage.APPLY
+            || (previous.pending().firstStage() && !previous.installed().present());
+    if (previous.inUninstallCycle() || (previous.installing() && applies)) {
       return false;
     }
     InstalledVersion base =

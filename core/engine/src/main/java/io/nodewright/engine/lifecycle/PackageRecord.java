@@ -196,9 +196,10 @@ public record PackageRecord(
     return !stage.before(Stage.CONFIG) && spec.checksum().differsFrom(configDigest);
   }
 
-  /// Whether this version's `apply` or `upgrade` has yet to succeed.
+  /// Whether this version's `apply` or `upgrade`, or the `config` in its place, has yet to succeed.
   public boolean installing() {
-    return (stage == Stage.APPLY || stage == Stage.UPGRADE) && state != StageState.COMPLETE;
+    return (stage == Stage.APPLY || stage == Stage.UPGRADE || pending.firstStage())
+        && state != StageState.COMPLETE;
   }
 
   /// The version whose `apply` or `upgrade` last succeeded on the host. During an uninstall, it is

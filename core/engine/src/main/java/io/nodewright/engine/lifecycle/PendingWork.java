@@ -11,8 +11,8 @@ import java.util.TreeSet;
 /// @param interruptId the `SKYHOOK_RESOURCE_ID` of the interrupt that has begun; otherwise empty
 /// @param replaces while an `apply` or `upgrade` has yet to succeed, the previously installed
 ///   version
-/// @param firstStage whether an unfinished `config` took the place of an empty `apply` or
-///   `upgrade`. It keeps `replaces` too, in case it never starts.
+/// @param firstStage whether `config` took the place of an empty `apply` or `upgrade`, and may
+///   never have started
 public record PendingWork(
     SortedSet<String> changedKeys,
     String interruptId,

@@ -28,9 +28,7 @@ final class InitialPackageRecordInvariant implements Invariant {
       findings.checked(id());
       PackageRecord after = entry.after().getFirst();
       boolean begins =
-          (after.installing()
-                  || after.pending().firstStage()
-                  || (after.stage() == Stage.UNINSTALL && remembered(context, entry)))
+          (after.installing() || (after.stage() == Stage.UNINSTALL && remembered(context, entry)))
               && after.state() == StageState.IN_PROGRESS
               && after.restarts() == 0;
       if (!begins) {

@@ -96,7 +96,7 @@ public final class PackageRecordBackup {
         entry.sequence(),
         Collections.emptySortedMap(),
         entry.configDigest(),
-        entry.pending().afterFirstStage().withInterruptId(""));
+        new PendingWork(entry.pending().changedKeys(), "", entry.pending().replaces()));
   }
 
   /// Restores from the `managed` copies any fields that another tool dropped from `stored`.

@@ -52,7 +52,9 @@ public final class ConfigReset {
   }
 
   private static PackageRecord reset(PackageSpec spec, PackageRecord entry) {
-    return entry.movedTo(Stage.CONFIG, spec).withUncertainConfig(spec);
+    PackageRecord again = entry.movedTo(Stage.CONFIG, spec);
+    return (entry.pending().firstStage() ? again.withPending(entry.pending()) : again)
+        .withUncertainConfig(spec);
   }
 
   private static boolean ranWithOldData(PackageSpec spec, JobFacts job) {

@@ -61,7 +61,7 @@ final class ConfigAnswer {
     return node.context().now().isBefore(ended.plus(MAX_AGE))
         && node.inspections(inspection.spec()).latest(Inspection.RECHECK).at().isBefore(ended)
         && node.jobs().stream()
-            .noneMatch(job -> job.key().stage().isInterrupt() && job.created().isAfter(ended));
+            .noneMatch(job -> job.key().stage().isInterrupt() && !job.created().isBefore(ended));
   }
 
   private static boolean seemsToRun(Attempt pod) {

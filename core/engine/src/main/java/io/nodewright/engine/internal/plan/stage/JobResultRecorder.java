@@ -54,6 +54,7 @@ public final class JobResultRecorder {
         review.stopSidecar(job);
         PodRejections.review(node, work, job);
       }
+      RollbackResults.noteStart(job, node, work);
     }
     review.interrupts.completeSkipped();
     ForeignTtl.postpone(node, work);

@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.plan.stage;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -38,18 +39,38 @@ final class RollbackResults {
           ? Optional.of(JobResult.put(entry.with(StageState.COMPLETE, 0)))
           : Optional.empty();
     }
-    PackageRecord first =
-        entry.pending().firstStage() ? entry.toBuilder().stage(Stage.APPLY).build() : entry;
-    if (first.installing() && neverStarted(job)) {
+    if (entry.installing() && neverStarted(job)) {
       work.emit(
           EventType.UNINSTALL_SKIPPED,
           "Package [%s] is not uninstalled from node [%s], because its image could not be pulled"
               .formatted(ref.shown(), node.name()));
-      return Optional.of(uninstalled(first.movedTo(Stage.UNINSTALL, spec), spec, node, work));
+      return Optional.of(uninstalled(entry.movedTo(Stage.UNINSTALL, spec), spec, node, work));
     }
     return succeeded && spec.undo() == PackageSpec.Undo.REPLACE
         ? Optional.of(uninstalled(entry, spec, node, work))
         : Optional.empty();
+  }
+
+  /// Stores that a `config` in place of `apply` has started, once the pod that shows this may go
+  /// away. An undisturbed Job needs no such write.
+  static void noteStart(JobFacts job, NodeContext node, NodePlanBuilder work) {
+    PackageRecord entry = work.entries().get(job.key().ref());
+    if (entry == null || !entry.pending().firstStage() || job.key().stage() != Stage.CONFIG) {
+      return;
+    }
+    boolean undisturbed =
+        entry.state() == StageState.IN_PROGRESS
+            && job.phase() instanceof JobPhase.Unfinished
+            && !job.suspended()
+            && work.relevant(job)
+            && node.allows(Activity.RUN)
+            && job.attempts().stream().noneMatch(Attempt::deleting);
+    if (!undisturbed
+        && job.attempts().stream()
+            .flatMap(pod -> pod.containers().stream())
+            .anyMatch(RollbackResults::started)) {
+      work.put(entry.withPending(entry.pending().afterFirstStage()));
+    }
   }
 
   /// The result of a rollback's uninstall. If an earlier version is installed next, the record
