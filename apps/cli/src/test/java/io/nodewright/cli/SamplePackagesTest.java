@@ -143,10 +143,23 @@ class SamplePackagesTest {
   }
 
   @Test
-  @DisplayName("every sample passes validate --strict")
+  @DisplayName("kubeadm-upgrade's only finding is that it cannot be uninstalled")
+  void kubeadmUpgrade() {
+    String result =
+        CommandResult.of(Map.of(), "package", "validate", SAMPLES + "/kubeadm-upgrade").toString();
+    assertTrue(result.contains("no uninstall") && result.contains("0 errors, 1 warning"), result);
+  }
+
+  @Test
+  @DisplayName("every other sample passes validate --strict")
   void valid() throws IOException {
     try (Stream<Path> samples = Files.list(SAMPLES)) {
-      List<Path> folders = samples.filter(Files::isDirectory).sorted().toList();
+      List<Path> folders =
+          samples
+              .filter(Files::isDirectory)
+              .filter(path -> !path.endsWith("kubeadm-upgrade"))
+              .sorted()
+              .toList();
       assertEquals(7, folders.size(), folders::toString);
       for (Path sample : folders) {
         assertEquals(

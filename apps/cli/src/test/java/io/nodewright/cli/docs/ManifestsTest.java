@@ -64,6 +64,7 @@ class ManifestsTest {
           .map(sample -> sample.getMetadata().getName())
           .filter(name -> !name.equals("every-sample")) // EverySampleTest rolls this one out
           .filter(name -> !name.equals("gpu-tuning")) // selects another pool
+          .filter(name -> !name.startsWith("kubeadm-")) // e2e --kubeadm rolls these out
           .forEach(name -> awaitRollout(sandbox, name));
 
       for (MarkdownPage page : MarkdownPage.all()) {

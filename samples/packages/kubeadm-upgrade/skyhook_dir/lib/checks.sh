@@ -1,0 +1,55 @@
+# shellcheck shell=bash
+# Reasons not to upgrade a node. Each check fails the step, and changes nothing.
+
+check_config() {
+  local role=worker
+  [[ $TARGET =~ ^v1\.[0-9]+\.[0-9]+$ ]] || fail "version: \"$TARGET\" is not a release such as v1.34.3"
+  [[ -f /etc/kubernetes/kubelet.conf ]] || fail '/etc/kubernetes/kubelet.conf is missing; kubeadm did not set up this node'
+  if is_control_plane; then role=control-plane; fi
+  [[ $(setting role) == "$role" ]] ||
+    fail "role is \"$(setting role)\", but this is a $role node; check its labels and the nodeSelectors"
+}
+
+# check_skew COMPONENT MINORS VERSIONS: each version is at most MINORS behind the target, and not ahead.
+check_skew() {
+  local version target_minor target_patch
+  IFS=. read -r _ target_minor target_patch <<< "$TARGET"
+  for version in ${3:-unknown}; do
+    [[ $version =~ ^v1\.([0-9]+)\.([0-9]+) ]] || fail "cannot compare the version of $1: $version"
+    local behind=$((target_minor - BASH_REMATCH[1]))
+    ((behind > 0 || (behind == 0 && BASH_REMATCH[2] <= target_patch))) ||
+      fail "$1 is at $version, and cannot be downgraded to $TARGET"
+    ((behind <= $2)) || fail "$1 is at $version, $behind minor versions behind $TARGET; the limit is $2"
+  done
+}
+
+check_host() {
+  local program
+  for program in curl kubeadm kubelet; do
+    command -v "$program" > /dev/null || fail "$program is not on the host's PATH ($PATH)"
+  done
+  [[ -w $(dirname "$(command -v kubelet)") ]] || fail "$(command -v kubelet) is on a read-only file system"
+  check_skew 'the kubelet' 3 "$(running_kubelet_version)"
+  if is_control_plane; then check_skew 'the control plane' 1 "$(static_pod_versions)"; fi
+  if dpkg-query --status kubelet 2> /dev/null | grep -x 'Status: install ok installed'; then
+    fail 'an apt upgrade could restore the old kubelet; run apt-mark hold kubeadm kubelet kubectl'
+  fi
+}
+
+check_cluster() {
+  local holder finished
+  await_api_server
+  holder=$(applying_node)
+  [[ -z $holder || $holder == "$(node_name)" ]] ||
+    fail "kubeadm upgrade apply is unfinished on $holder; retry it there first"
+  if is_control_plane; then
+    check_skew 'the control plane' 1 "$(control_plane_versions)"
+    check_skew "another node's kubelet" 3 "$(kubelet_versions '')"
+    kube wait nodes --selector=node-role.kubernetes.io/control-plane --for=condition=Ready --timeout=25s ||
+      fail 'not every control-plane node is Ready'
+  else
+    finished=$(finished_version)
+    [[ $finished == "$TARGET" ]] ||
+      fail "the control plane has not finished its upgrade to $TARGET; run this package on all of its nodes first"
+  fi
+}
