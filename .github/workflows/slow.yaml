@@ -23,6 +23,7 @@ jobs:
           - simulate --seeds 3000
           - e2e --published
           - e2e --nodes 1 --parts no-budget
+          - e2e --kubeadm
     # The images are built from Debian's packages, and the real nodes need namespaces and cgroups.
     container:
       image: debian:12

@@ -28,8 +28,6 @@ import io.nodewright.e2e.scenario.RollingRebootScenario;
 import io.nodewright.e2e.scenario.SamplePackagesScenario;
 import io.nodewright.e2e.scenario.TimingScenario;
 import io.nodewright.e2e.scenario.UninstallScenario;
-import io.nodewright.images.ImagesMain;
-import io.nodewright.images.process.ChildProcess;
 import io.nodewright.oci.image.ImageLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,6 +92,9 @@ public final class E2eMain implements Callable<Integer> {
       description = "Start the nodes and the registry, install nothing, and run until interrupted.")
   private boolean idle;
 
+  @Option(names = "--kubeadm", description = "Instead of the parts, upgrade a kubeadm cluster.")
+  private boolean kubeadm;
+
   private E2eMain() {}
 
   /// The optional scenarios, which run in this order.
@@ -132,6 +133,10 @@ public final class E2eMain implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (kubeadm && (idle || published || !parts.isEmpty() || nodes != 3)) {
+      System.err.println("e2e: --kubeadm can be combined only with --built and --folder");
+      return 2;
+    }
     List<String> missing = Prerequisites.missing();
     if (!missing.isEmpty()) {
       System.err.println("e2e: cannot run real nodes on this machine. It needs:");
@@ -155,9 +160,14 @@ public final class E2eMain implements Callable<Integer> {
         parts.isEmpty() ? EnumSet.allOf(OptionalScenario.class) : EnumSet.copyOf(parts);
     Path project = Path.of(System.getProperty("project.root", ".")).toAbsolutePath().normalize();
     Path images = project.resolve("target/images");
+    Artifacts artifacts = new Artifacts(built);
+    phases.run("images built", () -> artifacts.images(images));
+    phases.run("archives built", () -> artifacts.archives(project));
+    if (kubeadm) {
+      new KubeadmSuite(project, folder.toAbsolutePath(), cacheDirectory(), phases).run();
+      return;
+    }
     Path binaries = RealCluster.programs(selected.contains(OptionalScenario.ALERTS));
-    phases.run("images built", () -> images(images));
-    phases.run("archives built", () -> archives(project));
     ImageLayout agent = new ImageLayout(images.resolve("agent"));
     ImageLayout operator = new ImageLayout(images.resolve("operator"));
     try (RealCluster cluster = RealCluster.start(folder.toAbsolutePath(), binaries)) {
@@ -187,23 +197,6 @@ public final class E2eMain implements Callable<Integer> {
               : Distribution.install(project.resolve("dist"), target);
       new Suite(cluster, others, project, release, phases, selected).run();
     }
-  }
-
-  private String images(Path folder) throws IOException {
-    if (!built || !Files.isDirectory(folder.resolve("agent"))) {
-      int status = ImagesMain.run("build");
-      if (status != 0) {
-        throw new IOException("the images could not be built");
-      }
-    }
-    return "";
-  }
-
-  private String archives(Path project) throws IOException {
-    if (!built || !Files.isDirectory(project.resolve("dist"))) {
-      new ChildProcess(List.of(project.resolve("nodewright").toString(), "dist")).run();
-    }
-    return "";
   }
 
   private static Path cacheDirectory() throws IOException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -28,7 +29,10 @@ public final class TestImages {
   /// The name of a base image for packages, with a shell and core utilities.
   public static final String SHELL = "shell";
 
-  private static final Registry REGISTRY = Registry.parse(ImageRegistry.ADDRESS + "/e2e", true);
+  /// The registry and path below which all images are pushed.
+  public static final String PREFIX = ImageRegistry.ADDRESS + "/e2e";
+
+  private static final Registry REGISTRY = Registry.parse(PREFIX, true);
   private static final JsonMapper JSON = new JsonMapper();
 
   private final Path folder;
@@ -94,6 +98,17 @@ public final class TestImages {
             List.of("/usr/bin/sleep", "infinity"),
             List.of(baseLayer, layer));
     push(layout, name, tag);
+  }
+
+  /// Pushes an image of the Debian layer and one layer for each of `roots`.
+  public void pushLayers(String name, String tag, List<String> entrypoint, List<Path> roots)
+      throws IOException {
+    List<PackedLayer> layers = new ArrayList<>(List.of(baseLayer));
+    for (Path root : roots) {
+      Path archive = folder.resolve("%s-%s-%d.tar.gz".formatted(name, tag, layers.size()));
+      layers.add(LayerPacker.pack(name, root, _ -> true, archive));
+    }
+    push(write("e2e/" + name + ":" + tag, entrypoint, layers), name, tag);
   }
 
   private ImageLayout write(String name, List<String> entrypoint, List<PackedLayer> layers)

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The read-only root file system that all nodes share, each with its own writable overlay. It is
 /// built from Debian packages, including containerd, and cached.
@@ -53,7 +54,21 @@ public final class NodeRootFileSystem {
 
   /// Returns the root directory, building it in the cache directory `keep` if necessary.
   public static Path in(Path keep) throws IOException {
-    List<DebianPackage> packages = new DebianPackages(keep.resolve("debian")).fetch(PACKAGES);
+    return of(PACKAGES, keep);
+  }
+
+  /// A node's root with further packages. It needs a cache directory of its own.
+  public static Path with(List<String> extra, Path keep) throws IOException {
+    return of(Stream.concat(PACKAGES.stream(), extra.stream()).toList(), keep);
+  }
+
+  /// A root with only what kube-proxy runs. It needs a cache directory of its own.
+  public static Path forKubeProxy(Path keep) throws IOException {
+    return of(List.of("base-passwd", "iptables"), keep);
+  }
+
+  private static Path of(List<String> names, Path keep) throws IOException {
+    List<DebianPackage> packages = new DebianPackages(keep.resolve("debian")).fetch(names);
     StringBuilder all = new StringBuilder();
     packages.forEach(one -> all.append(one.file().getFileName()).append('\n'));
     String key =

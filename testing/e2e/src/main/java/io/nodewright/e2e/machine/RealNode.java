@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 /// machine.
 public final class RealNode implements AutoCloseable {
   private static final int OFF_WITHIN_SECONDS = 30;
+  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   private final String name;
   private final Path folder;
@@ -51,6 +52,22 @@ public final class RealNode implements AutoCloseable {
   public static RealNode start(int number, Path folder, SharedSettings kind, ControlPlane plane)
       throws IOException {
     String name = "node" + number;
+    Path etc = Files.createDirectories(folder.resolve("etc"));
+    String server = "https://%s:%d".formatted(Addresses.HOST, plane.apiPort());
+    plane.writeMember(
+        etc,
+        "kubelet",
+        "system:node:" + name,
+        List.of("system:nodes"),
+        List.of("IP:" + Addresses.node(number), "DNS:" + name),
+        server);
+    plane.writeMember(etc, "kube-proxy", "system:kube-proxy", List.of(), List.of(), server);
+    return boot(number, folder, kind);
+  }
+
+  /// Starts a host. Unless `folder` has a kubelet's credentials, the host waits for kubeadm.
+  public static RealNode boot(int number, Path folder, SharedSettings kind) throws IOException {
+    String name = "node" + number;
     for (String part : List.of("etc", "disk", "containerd", "kubelet", "log")) {
       Files.createDirectories(folder.resolve(part));
     }
@@ -65,15 +82,6 @@ public final class RealNode implements AutoCloseable {
                 folder.resolve("disk").toString()))
         .run();
     Path etc = folder.resolve("etc");
-    String server = "https://%s:%d".formatted(Addresses.HOST, plane.apiPort());
-    plane.writeMember(
-        etc,
-        "kubelet",
-        "system:node:" + name,
-        List.of("system:nodes"),
-        List.of("IP:" + Addresses.node(number), "DNS:" + name),
-        server);
-    plane.writeMember(etc, "kube-proxy", "system:kube-proxy", List.of(), List.of(), server);
     NodeConfigFiles.write(etc, number, kind.registry(), kind.pauseImage());
     Files.copy(kind.pauseArchive(), etc.resolve("pause.tar"), StandardCopyOption.REPLACE_EXISTING);
     Files.writeString(folder.resolve("node.env"), environment(name, number, kind));
@@ -85,9 +93,7 @@ public final class RealNode implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("log/node.log").toFile());
     builder.environment().clear();
-    builder
-        .environment()
-        .putAll(Map.of("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"));
+    builder.environment().putAll(Map.of("PATH", PATH));
     return new RealNode(name, folder, kind.root(), ChildProcesses.start(builder));
   }
 
@@ -106,6 +112,33 @@ public final class RealNode implements AutoCloseable {
       power.destroy();
     }
     return !alive();
+  }
+
+  /// Runs a Bash script on the host, and returns its output.
+  ///
+  /// @throws IOException if the script fails, or the host has not booted
+  public String run(String script) throws IOException {
+    long unshare = Long.parseLong(Files.readString(folder.resolve("machine")).strip());
+    long init =
+        ProcessHandle.of(unshare).stream()
+            .flatMap(ProcessHandle::children)
+            .map(ProcessHandle::pid)
+            // Until then, init may still have this machine's root.
+            .filter(pid -> Files.exists(Path.of("/proc/" + pid, "root/run/nodewright/kubelet.pid")))
+            .findFirst()
+            .orElseThrow(() -> new IOException(name + " has not booted; see " + logs()));
+    return new ChildProcess(
+            List.of(
+                "env",
+                "-i",
+                "PATH=" + PATH,
+                "nsenter",
+                "--all",
+                "--target=" + init,
+                "bash",
+                "-ec",
+                script))
+        .run();
   }
 
   public Path logs() {

@@ -8,7 +8,7 @@ public final class CheckFailedException extends RuntimeException {
     super(text);
   }
 
-  static void unless(boolean holds, String text) {
+  public static void unless(boolean holds, String text) {
     if (!holds) {
       throw new CheckFailedException(text);
     }

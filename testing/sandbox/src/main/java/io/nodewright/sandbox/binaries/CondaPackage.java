@@ -23,7 +23,7 @@ record CondaPackage(String name, String version) {
         switch (program.name()) {
           case "kube-apiserver", "kube-controller-manager", "kube-scheduler" ->
               new CondaPackage("kubernetes-server", version);
-          case "kubelet", "kube-proxy" -> new CondaPackage("kubernetes-node", version);
+          case "kubeadm", "kubelet", "kube-proxy" -> new CondaPackage("kubernetes-node", version);
           case "kubectl" -> new CondaPackage("kubernetes-client", version);
           case "helm", "helm4" -> new CondaPackage("kubernetes-helm", version);
           // conda-forge lacks the versions that KubeProgram names. Use the script's older ones.

@@ -52,6 +52,8 @@ public record KubeProgram(String name, String module, String version, String mai
 
   public static final KubeProgram KUBE_PROXY = kubernetes("kube-proxy");
 
+  public static final KubeProgram KUBEADM = kubernetes("kubeadm");
+
   public static final KubeProgram REGISTRY =
       new KubeProgram(
           "registry", REGISTRY_MODULE, REGISTRY_VERSION, REGISTRY_MODULE + "/cmd/registry");
