@@ -30,6 +30,7 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.WaitSummary;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -267,6 +268,22 @@ class WaitReasonsTest {
 
     fleet.taint("n1", new Taint("node.kubernetes.io/unreachable", "", "NoExecute")).settle();
     assertEquals("NODE_NOT_READY", fleet.waitReason("n1", "a"));
+  }
+
+  @Test
+  void anOutageDuringALongStageIsTimedFromItsOwnStart() {
+    fleet.nodeWright(reboot()).settle().updateJob("n1", "a", WaitReasonsTest::running);
+    Since down =
+        new Since.At(fleet.wait(Duration.ofMinutes(5)).now().truncatedTo(ChronoUnit.SECONDS));
+    fleet
+        .ready("n1", false)
+        .taint("n1", new Taint("node.kubernetes.io/unreachable", "", "NoExecute"));
+
+    assertEquals("RUNNING", fleet.wait(Duration.ofSeconds(30)).settle().waitReason("n1", "a"));
+
+    assertEquals(
+        "NODE_NOT_READY", fleet.wait(Duration.ofSeconds(30)).settle().waitReason("n1", "a"));
+    assertEquals(down, fleet.published("nw").waits().getFirst().first().since());
   }
 
   @Test

@@ -5,10 +5,12 @@ import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.shared.NodeSignals;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,24 +41,30 @@ public final class NotReadyWait {
             .flatMap(pod -> pod.containers().stream())
             .allMatch(each -> each.state() instanceof Attempt.ContainerState.Waiting);
     return !pods.isEmpty() && (silent || neverRan)
-        ? Optional.of(pods.getLast().created().plus(GRACE))
+        ? Optional.of(
+            Collections.max(List.of(pods.getLast().created(), node.node().times().notReadySince()))
+                .plus(GRACE))
         : Optional.empty();
   }
 
   /// Adds to the wait reason `usual` that the node is NotReady, if that is what delays the Job.
   static Verdict or(Verdict usual, NodeContext node, JobFacts job) {
-    boolean due = dueAt(node, job).filter(at -> !at.isAfter(node.context().now())).isPresent();
+    String cause = "the node is NotReady, and " + usual.message();
+    Optional<Instant> due = dueAt(node, job).filter(at -> !at.isAfter(node.context().now()));
+    if (due.isPresent()) {
+      return new Verdict(
+          node.name(),
+          "",
+          Reason.NODE_NOT_READY,
+          cause,
+          new Since.At(due.get().minus(GRACE)),
+          PackageWaitReporter.RECOVER_NODE);
+    }
     boolean mayBeDelayed =
         usual.reason() == Reason.POD_PENDING
             || (usual.reason() == Reason.RUNNING && job.key().stage().isInterrupt());
-    if (!due && (node.node().ready() || !mayBeDelayed)) {
-      return usual;
-    }
-    return new BlockingJob(job)
-        .verdict(
-            "",
-            due ? Reason.NODE_NOT_READY : usual.reason(),
-            "the node is NotReady, and " + usual.message(),
-            due ? PackageWaitReporter.RECOVER_NODE : "");
+    return node.node().ready() || !mayBeDelayed
+        ? usual
+        : new BlockingJob(job).verdict("", usual.reason(), cause, "");
   }
 }
