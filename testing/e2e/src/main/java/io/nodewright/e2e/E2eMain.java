@@ -5,37 +5,13 @@ import io.nodewright.e2e.cluster.ImageRegistry;
 import io.nodewright.e2e.cluster.RealCluster;
 import io.nodewright.e2e.cluster.ReleasePublisher;
 import io.nodewright.e2e.cluster.TestImages;
-import io.nodewright.e2e.machine.GuestNode;
 import io.nodewright.e2e.machine.Prerequisites;
-import io.nodewright.e2e.scenario.AlertsScenario;
-import io.nodewright.e2e.scenario.CacheCorrectionCheck;
-import io.nodewright.e2e.scenario.FullNodesScenario;
-import io.nodewright.e2e.scenario.HelmRelease;
-import io.nodewright.e2e.scenario.HostRevertsScenario;
-import io.nodewright.e2e.scenario.InstallScenario;
-import io.nodewright.e2e.scenario.LostCanaryScenario;
-import io.nodewright.e2e.scenario.ManualChangesScenario;
-import io.nodewright.e2e.scenario.MetricsScenario;
-import io.nodewright.e2e.scenario.OperatorResourceUsage;
-import io.nodewright.e2e.scenario.OperatorUpgradeScenario;
-import io.nodewright.e2e.scenario.OsUpdatesScenario;
-import io.nodewright.e2e.scenario.PackageAuthorScenario;
-import io.nodewright.e2e.scenario.PreflightScenario;
-import io.nodewright.e2e.scenario.RbacAudit;
-import io.nodewright.e2e.scenario.RbacPermission;
-import io.nodewright.e2e.scenario.RebootAllNodesScenario;
-import io.nodewright.e2e.scenario.RollingRebootScenario;
-import io.nodewright.e2e.scenario.SamplePackagesScenario;
-import io.nodewright.e2e.scenario.TimingScenario;
-import io.nodewright.e2e.scenario.UninstallScenario;
 import io.nodewright.oci.image.ImageLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -50,9 +26,6 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 public final class E2eMain implements Callable<Integer> {
-  private static final String FIRST = "first";
-  private static final String SECOND = "second";
-
   @Option(
       names = "--nodes",
       description = "Number of nodes (default: ${DEFAULT-VALUE}).",
@@ -96,29 +69,6 @@ public final class E2eMain implements Callable<Integer> {
   private boolean kubeadm;
 
   private E2eMain() {}
-
-  /// The optional scenarios, which run in this order.
-  enum OptionalScenario {
-    INSTALL,
-    TIMING,
-    SAMPLES,
-    REBOOTS,
-    PREFLIGHT,
-    OS_UPDATES,
-    NO_BUDGET,
-    UPGRADE,
-    AUTHORS,
-    BY_HAND,
-    FULL_NODES,
-    ALERTS,
-    HOST_REVERTS,
-    LOST_CANARY;
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-  }
 
   /// Exits with 0 if every part passed, 1 if one failed, and 2 if this machine cannot run them.
   public static void main(String[] arguments) {
@@ -181,7 +131,7 @@ public final class E2eMain implements Callable<Integer> {
       phases.run(
           "images pushed",
           () -> {
-            cluster.push(operator, agent, List.of(FIRST, SECOND), project, others);
+            cluster.push(operator, agent, List.of(Suite.FIRST, Suite.SECOND), project, others);
             return "";
           });
       if (idle) {
@@ -195,7 +145,7 @@ public final class E2eMain implements Callable<Integer> {
           published
               ? ReleasePublisher.publish(project, target)
               : Distribution.install(project.resolve("dist"), target);
-      new Suite(cluster, others, project, release, phases, selected).run();
+      new Suite(cluster, others, project, cacheDirectory(), release, phases, selected).run();
     }
   }
 
@@ -204,100 +154,5 @@ public final class E2eMain implements Callable<Integer> {
     Path caches =
         given.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(given);
     return Files.createDirectories(caches.resolve("nodewright-e2e"));
-  }
-
-  /// Installs the chart, runs the selected scenarios, uninstalls the chart and checks RBAC usage.
-  ///
-  /// @param release the chart and the plugin under test
-  private record Suite(
-      RealCluster cluster,
-      TestImages images,
-      Path project,
-      Distribution release,
-      PhaseTimer phases,
-      EnumSet<OptionalScenario> parts) {
-    void run() throws Exception {
-      HelmRelease install = new HelmRelease(cluster, release);
-      if (parts.contains(OptionalScenario.INSTALL)) {
-        phases.run("first change", new InstallScenario(cluster, install, project)::run);
-      }
-      phases.run(
-          "chart installed",
-          () -> {
-            install.install(FIRST);
-            return "";
-          });
-      for (OptionalScenario part : parts) {
-        run(part, install);
-        new CacheCorrectionCheck(cluster, install).run();
-      }
-      RbacAudit permissions =
-          new RbacAudit(cluster, project.resolve("testing/e2e/grants-not-used.txt"));
-      Files.writeString(cluster.folder().resolve("can-i.txt"), permissions.list());
-      SortedSet<RbacPermission> granted = permissions.granted();
-      permissions.nothingRefused();
-      phases.run("chart uninstalled", () -> new UninstallScenario(cluster, install).run());
-      if (parts.size() == OptionalScenario.values().length) {
-        phases.run("permissions", () -> permissions.check(granted));
-      }
-    }
-
-    private void run(OptionalScenario part, HelmRelease install) throws Exception {
-      switch (part) {
-        case INSTALL -> {} // precedes the installation
-        case TIMING -> phases.run("timing", new TimingScenario(cluster)::run);
-        case SAMPLES ->
-            phases.run(
-                "sample packages",
-                () -> {
-                  new SamplePackagesScenario(cluster, project.resolve("samples")).rollOut();
-                  return "three packages on each node";
-                });
-        case REBOOTS ->
-            phases.run("reboots, budget kept", () -> new RollingRebootScenario(cluster).rollOut());
-        case PREFLIGHT ->
-            phases.run("preflight", () -> new PreflightScenario(cluster, images).run());
-        case OS_UPDATES -> phases.run("os-updates", () -> new OsUpdatesScenario(cluster).run());
-        case NO_BUDGET ->
-            phases.run(
-                "reboots without a budget",
-                () -> new RebootAllNodesScenario(cluster, install).run());
-        case UPGRADE ->
-            phases.run(
-                "upgrade in mid-rollout",
-                () -> new OperatorUpgradeScenario(cluster, install).run(SECOND));
-        case AUTHORS ->
-            phases.run(
-                "packages by their author",
-                () ->
-                    new PackageAuthorScenario(cluster, project.resolve("samples"), release.plugin())
-                        .run());
-        case BY_HAND ->
-            phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
-        case FULL_NODES ->
-            phases.run(
-                "full nodes",
-                () -> new FullNodesScenario(cluster, project.resolve("README.md")).run());
-        case HOST_REVERTS -> {
-          try (GuestNode guest = cluster.addGuest(project, cacheDirectory(), images)) {
-            phases.run("host reverts", new HostRevertsScenario(cluster, install, guest)::run);
-          }
-          cluster.client().nodes().withName(GuestNode.NAME).delete();
-        }
-        case LOST_CANARY ->
-            phases.run("lost canary", () -> new LostCanaryScenario(cluster, install).run());
-        case ALERTS -> {
-          // Measure first, because the alert test scales the operator to zero.
-          for (String line : new OperatorResourceUsage(cluster, install).operators()) {
-            System.out.println("  " + line);
-          }
-          MetricsScenario scrape = new MetricsScenario(cluster, install);
-          phases.run("metrics", scrape::read);
-          AlertsScenario alarms =
-              new AlertsScenario(cluster, install, project.resolve("chart"), scrape.token());
-          phases.run("alerts and dashboard", alarms::run);
-        }
-      }
-    }
   }
 }

@@ -49,7 +49,7 @@ final class RolloutStatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
-    WaitCommand wait = new WaitCommand(session, timeout);
+
     NodeWrightView now = session.nodeWrights().get(name);
     if (watch && now.deleting()) {
       throw new Failure(
@@ -57,14 +57,14 @@ final class RolloutStatusCommand implements Callable<Integer> {
               .formatted(name));
     }
     if (watch) {
-      wait.await(name, Status.COMPLETE, timeout.value());
+      new WaitCommand(session, timeout).await(name, Status.COMPLETE, timeout.value());
       now = session.nodeWrights().get(name);
     }
-    session.console().result(WaitCommand.progress(now));
+    session.console().result(RolloutConditions.progress(now));
     if (now.status().status() == Status.COMPLETE && now.status().completeNodes().equals("0/0")) {
       session.console().warning(ReachWarnings.NO_NODE);
     }
-    wait.requireRunning(now);
+    RolloutConditions.requireRunning(now);
     return 0;
   }
 }

@@ -8,13 +8,10 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.cli.nodes.ResourceKind;
-import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Condition;
-import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
-import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +105,10 @@ final class WaitCommand implements Callable<Integer> {
         if (status == Status.COMPLETE && nodes.isEmpty()) {
           timeLeft.update();
         }
-        details = "for details, run kubectl nodewright explain " + name + heldNodes(now);
+        details =
+            "for details, run kubectl nodewright explain "
+                + name
+                + RolloutConditions.heldNodes(now);
       } catch (ApiFailure e) {
         if (now == null) {
           throw e; // more likely a wrong kubeconfig than an outage
@@ -126,7 +126,7 @@ final class WaitCommand implements Callable<Integer> {
   /// Whether the wait is over. If not, prints any progress, or fails if waiting cannot help.
   private boolean check(NodeWrightView now, Status status) {
     if (status == Status.COMPLETE) {
-      failIfRolledBack(now);
+      RolloutConditions.failIfRolledBack(now);
     }
     if (reached(now, status)) {
       if (status != Status.COMPLETE || nodesAgree(now)) {
@@ -139,38 +139,15 @@ final class WaitCommand implements Callable<Integer> {
       requireNodes(now);
     }
     if (status == Status.COMPLETE) {
-      failIfStopped(now);
-      failIfPreflightsFail(now);
+      RolloutConditions.failIfStopped(now, nodes);
+      RolloutConditions.failIfPreflightsFail(now);
     }
-    String progress = progress(now);
+    String progress = RolloutConditions.progress(now);
     if (!progress.equals(lastProgress)) {
       session.console().info(progress);
       lastProgress = progress;
     }
     return false;
-  }
-
-  /// Fails as a wait for completion would.
-  void requireRunning(NodeWrightView now) {
-    failIfRolledBack(now);
-    failIfStopped(now);
-    failIfPreflightsFail(now);
-  }
-
-  static String progress(NodeWrightView now) {
-    return "%s: %s, %s nodes complete%s"
-        .formatted(
-            now.name(),
-            now.status().status().word(),
-            now.status().completeNodes(),
-            current(now, RolloutStatus.AWAITING_APPROVAL)
-                .or(
-                    () ->
-                        current(now, "Stalled")
-                            .filter(
-                                each -> each.reason().equals(Verdict.Reason.SPEC_UNUSABLE.word())))
-                .map(each -> "; " + each.message())
-                .orElse(""));
   }
 
   private void requireNodes(NodeWrightView nodeWright) {
@@ -184,56 +161,6 @@ final class WaitCommand implements Callable<Integer> {
     } catch (ApiFailure e) {
       session.console().detail(e.line()); // skip the check: the user may not be able to read nodes
     }
-  }
-
-  private static void failIfRolledBack(NodeWrightView nodeWright) {
-    current(nodeWright, RolloutStatus.ROLLED_BACK)
-        .ifPresent(
-            each -> {
-              throw new Failure(each.message());
-            });
-  }
-
-  private static void failIfPreflightsFail(NodeWrightView nodeWright) {
-    current(nodeWright, "Stalled")
-        .filter(each -> each.reason().equals(Verdict.Reason.PREFLIGHT_FAILED.word()))
-        .ifPresent(
-            each -> {
-              throw new Failure(each.message());
-            });
-  }
-
-  /// Fails if `onFailure` has stopped the rollout, or a threshold has and it either is `Stalled` or
-  /// has an erroring node. With `--node`, only `Stalled` counts, because the given nodes may still
-  /// get to run.
-  private void failIfStopped(NodeWrightView nodeWright) {
-    boolean failing =
-        nodes.isEmpty() && nodeWright.status().nodeStatus().containsValue(Status.ERRORING);
-    current(nodeWright, RolloutStatus.STOPPED)
-        .filter(
-            stopped ->
-                failing
-                    || (nodes.isEmpty() && stopped.reason().equals("NodeFailed"))
-                    || current(nodeWright, "Stalled").isPresent())
-        .ifPresent(
-            stopped -> {
-              throw new Failure(
-                  stopped.message()
-                      + (stopped.reason().equals("FailureThreshold") ? heldNodes(nodeWright) : ""));
-            });
-  }
-
-  /// Further lines for an error message.
-  private static String heldNodes(NodeWrightView nodeWright) {
-    return current(nodeWright, HeldNodes.CONDITION).map(held -> "\n" + held.message()).orElse("");
-  }
-
-  /// The condition, if it is true and describes the current spec.
-  private static Optional<Condition> current(NodeWrightView nodeWright, String type) {
-    return nodeWright
-        .status()
-        .trueCondition(type)
-        .filter(each -> each.observedGeneration() >= nodeWright.generation());
   }
 
   private boolean reached(NodeWrightView nodeWright, Status status) {
