@@ -16,7 +16,7 @@ spec:
     preflight: true
     onFailure: Stop # never Rollback: Kubernetes cannot be downgraded
   packages:
-    kubernetes:
+    kubeadm-upgrade:
       version: 1.0.0
       image: nodewright.local/kubeadm-upgrade
       interrupt: {type: noop, when: Required}
@@ -42,7 +42,7 @@ spec:
     preflight: true
     onFailure: Stop # never Rollback: Kubernetes cannot be downgraded
   packages:
-    kubernetes:
+    kubeadm-upgrade:
       version: 1.0.0
       image: nodewright.local/kubeadm-upgrade
       interrupt: {type: noop, when: Required}

@@ -48,6 +48,8 @@ if is_upgraded; then
 fi
 
 rm -f "$PREPARED"
+check_not_undone
+check_flags
 check_host
 download kubectl
 check_cluster

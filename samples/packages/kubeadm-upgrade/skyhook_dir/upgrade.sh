@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# post-interrupt: upgrades the node. This is the only stage that never runs without a drain.
+# post-interrupt: upgrades the drained node.
 set -euo pipefail
 # shellcheck source=/dev/null
 source "$STEP_ROOT/lib/host.sh"
@@ -9,11 +9,13 @@ source "$STEP_ROOT/lib/cluster.sh"
 source "$STEP_ROOT/lib/checks.sh"
 
 PREVIOUS=$STATE/previous
+# Removed by a restore, so that the next attempt saves what the user has repaired since.
+SAVED=$PREVIOUS/saved
 
 # replace PROGRAM DIRECTORY: a rename, so that a crash cannot leave half a binary.
 replace() {
   local path
-  path=$(command -v "$1")
+  path=$(realpath "$(command -v "$1")")
   install -m 755 "$2/$1" "$path.new"
   sync "$path.new"
   mv -Z "$path.new" "$path"
@@ -23,6 +25,7 @@ save_kubelet() {
   mkdir -p "$PREVIOUS"
   cp -p "$(command -v kubelet)" /var/lib/kubelet/{config.yaml,kubeadm-flags.env} "$PREVIOUS"
   sync "$PREVIOUS"/*
+  touch "$SAVED"
 }
 
 upgrade_with_kubeadm() {
@@ -55,7 +58,8 @@ upgrade_kubelet() {
   replace kubelet "$DOWNLOADS"
   if systemctl restart kubelet && within 120 kubelet_is_stable; then return; fi
   replace kubelet "$PREVIOUS"
-  cp -p "$PREVIOUS"/{config.yaml,kubeadm-flags.env} /var/lib/kubelet
+  cp -p --backup=numbered "$PREVIOUS"/{config.yaml,kubeadm-flags.env} /var/lib/kubelet
+  rm "$SAVED"
   systemctl restart kubelet
   fail "kubelet $TARGET was not Ready after 2 minutes, so the previous one was restored; see journalctl -u kubelet"
 }
@@ -65,10 +69,11 @@ is_prepared || fail "this node is not prepared for $TARGET; rerun the package"
 # Again, because the drain may have waited for days.
 check_cluster
 node=$(node_name)
+check_out_of_service "$node"
 
-[[ -e $UNFINISHED ]] || save_kubelet
-touch "$UNFINISHED"
-sync "$STATE"
+[[ -e $UNFINISHED && -e $SAVED ]] || save_kubelet
+echo "$TARGET" > "$UNFINISHED"
+sync "$UNFINISHED" "$PREVIOUS" "$STATE"
 upgrade_with_kubeadm
 await_api_server
 upgrade_kubelet

@@ -23,13 +23,33 @@ check_skew() {
   done
 }
 
+# kubeadm upgrades etcd first, so the other versions need not show that it has begun.
+check_not_undone() {
+  [[ ! -s $UNFINISHED ]] || printf '%s\n' "$(< "$UNFINISHED")" "$TARGET" | sort --version-sort --check=quiet ||
+    fail "the upgrade to $(< "$UNFINISHED") has begun on this node and cannot be undone; set that version again"
+}
+
+# kubeadm reads these paths only after the drain.
+check_flags() {
+  local key keys=(node-flags) flag path
+  if is_control_plane; then keys+=(apply-flags); fi
+  for key in "${keys[@]}"; do
+    while IFS='= ' read -r flag path; do
+      [[ -e $path ]] || fail "$key: $flag names $path, which does not exist on this host"
+    done < <(setting "$key" | grep -oE -- '--(config|kubeconfig|patches)[= ][^ ]+')
+  done
+}
+
 check_host() {
-  local program
+  local program running
   for program in curl kubeadm kubelet; do
     command -v "$program" > /dev/null || fail "$program is not on the host's PATH ($PATH)"
   done
-  [[ -w $(dirname "$(command -v kubelet)") ]] || fail "$(command -v kubelet) is on a read-only file system"
   check_skew 'the kubelet' 3 "$(running_kubelet_version)"
+  running=$(readlink "/proc/$(kubelet_pid)/exe" | sed 's/ (deleted)$//')
+  [[ $running == "$(realpath "$(command -v kubelet)")" ]] ||
+    fail "the kubelet runs $running, but the PATH has $(command -v kubelet); remove the unused one"
+  [[ -w $(dirname "$running") ]] || fail "$running is on a read-only file system"
   if is_control_plane; then check_skew 'the control plane' 1 "$(static_pod_versions)"; fi
   if dpkg-query --status kubelet 2> /dev/null | grep -x 'Status: install ok installed'; then
     fail 'an apt upgrade could restore the old kubelet; run apt-mark hold kubeadm kubelet kubectl'
@@ -50,6 +70,16 @@ check_cluster() {
   else
     finished=$(finished_version)
     [[ $finished == "$TARGET" ]] ||
-      fail "the control plane has not finished its upgrade to $TARGET; run this package on all of its nodes first"
+      fail "the control plane has not finished an upgrade to $TARGET${finished:+ (its last was to $finished)};" \
+        'give both NodeWrights the same version, and let the control plane complete first'
   fi
+}
+
+# check_out_of_service NODE: the operator does not drain again for a retry of post-interrupt.
+check_out_of_service() {
+  local cordon
+  cordon=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable} {.metadata.annotations}')
+  [[ $cordon == true*'"nodewright.nvidia.com/cordon_'* ]] ||
+    fail 'this node was returned to service; to drain it again, run' \
+      "kubectl nodewright package rerun kubeadm-upgrade --stage config --node $1 --nodewright NAME"
 }

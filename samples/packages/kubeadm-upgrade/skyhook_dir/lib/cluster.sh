@@ -18,7 +18,8 @@ kube_as() {
 }
 
 await_api_server() {
-  within 300 kube get --raw=/readyz > /dev/null || fail 'the API server is not ready after 5 minutes'
+  within 300 kube get --raw=/readyz > /dev/null ||
+    fail "the API server is not ready after 5 minutes: $(kube get --raw=/readyz 2>&1 | tail -n 1)"
 }
 
 # The Node's name need not be the host name.

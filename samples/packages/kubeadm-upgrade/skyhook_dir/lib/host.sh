@@ -15,7 +15,7 @@ STATE=/var/lib/nodewright-samples/kubeadm-upgrade
 DOWNLOADS=$STATE/$TARGET
 # Exists once this version has passed the checks that precede a drain.
 PREPARED=$DOWNLOADS/prepared
-# Exists from the first change until the last, because a half-upgraded host can look finished.
+# Has the version from the first change until the last, because a half-upgraded host can look finished.
 UNFINISHED=$STATE/unfinished
 MANIFESTS=/etc/kubernetes/manifests
 

@@ -21,6 +21,8 @@ record KubeadmSuite(Path project, Path folder, Path cache, PhaseTimer phases) {
       phases.run("upgrade apply fails", scenario::failedApply);
       phases.run("control plane upgraded", scenario::retriedApply);
       phases.run("new kubelet fails", scenario::failedKubelet);
+      phases.run("undo", scenario::undo);
+      phases.run("retry without a drain", scenario::backInService);
       phases.run("new node", scenario::newNode);
       phases.run("cluster upgraded", scenario::result);
     }

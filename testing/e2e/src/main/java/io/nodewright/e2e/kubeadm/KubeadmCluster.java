@@ -50,6 +50,7 @@ public final class KubeadmCluster implements AutoCloseable {
   private final Path cache;
   private final Path tools;
   private final TestImages images;
+  private final Distribution distribution;
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
   private final List<RealNode> nodes = new ArrayList<>();
 
@@ -63,6 +64,7 @@ public final class KubeadmCluster implements AutoCloseable {
     StaleMounts.unmount(folder);
     Folders.remove(folder);
     this.images = new TestImages(folder.resolve("images"), layout("agent"));
+    this.distribution = Distribution.install(project.resolve("dist"), folder.resolve("release"));
     // Clean up on Ctrl-C too.
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::close));
   }
@@ -121,7 +123,7 @@ public final class KubeadmCluster implements AutoCloseable {
   public String installChart() throws IOException {
     String set = "--set-string=controllerManager.manager.";
     List<String> words = new ArrayList<>(List.of("install", "nodewright"));
-    words.addAll(Distribution.install(project.resolve("dist"), folder.resolve("release")).chart());
+    words.addAll(distribution.chart());
     words.addAll(
         List.of(
             "--namespace=nodewright",
@@ -150,6 +152,12 @@ public final class KubeadmCluster implements AutoCloseable {
                 "--cache-dir=" + folder.resolve("kubectl")));
     words.addAll(List.of(arguments));
     return new ChildProcess(words).run().strip();
+  }
+
+  void plugin(String... arguments) throws IOException {
+    List<String> words = new ArrayList<>(List.of(arguments));
+    words.add("--kubeconfig=" + kubeconfig());
+    distribution.plugin().run(words);
   }
 
   void apply(String yaml) throws IOException {

@@ -50,6 +50,15 @@ public final class KubeadmUpgradeScenario {
     sample.awaitFailure(CONTROL_PLANE, "2 minor versions behind");
     cluster.apply(sample.manifests("v1.33.0"));
     sample.awaitFailure(CONTROL_PLANE, "cannot be downgraded");
+    cluster.apply(
+        sample
+            .manifests(to.version())
+            .replace("apply-flags: ", "apply-flags: --patches /etc/missing "));
+    sample.awaitFailure(CONTROL_PLANE, "/etc/missing, which does not exist");
+    controlPlane.run("cp /usr/bin/kubelet /usr/local/bin");
+    cluster.apply(sample.manifests(to.version()));
+    sample.awaitFailure(CONTROL_PLANE, "the kubelet runs /usr/bin/kubelet");
+    controlPlane.run("rm /usr/local/bin/kubelet");
     cluster.apply(sample.manifests("v1.34.99"));
     sample.awaitFailure(CONTROL_PLANE, "cannot download");
     cluster.apply(sample.manifests(to.version()).replace(",CoreDNSMigration", ""));
@@ -106,10 +115,44 @@ public final class KubeadmUpgradeScenario {
         "",
         cluster.kubectl(
             "get", "pods", "--output=name", "--field-selector=spec.nodeName=" + worker.name()));
+    return "the previous one runs";
+  }
+
+  /// The user follows the advice to undo, and then tries a repair that is not enough.
+  public String undo() throws IOException {
+    cluster.plugin("rollout", "undo", WORKERS, "--yes");
+    sample.awaitFailure(WORKERS, "cannot be undone");
+
+    worker.run("echo '# repaired' >>/var/lib/kubelet/config.yaml");
+    cluster.apply(sample.manifests(to.version()));
+    sample.awaitFailure(WORKERS, "the previous one was restored");
+    expect(
+        "the user's edit",
+        "# repaired",
+        worker.run("tail -n 1 /var/lib/kubelet/config.yaml").strip());
+    return "refused; a second failure keeps the user's edit";
+  }
+
+  /// The failed worker is returned to service, so its upgrade needs another drain.
+  public String backInService() throws IOException {
     worker.run("rm /etc/default/kubelet");
-    sample.retry();
+    cluster.kubectl("delete", "nodewright", WORKERS, "--timeout=5m");
+    awaitWorkload();
+    NodeSnapshot before = NodeSnapshot.of(cluster, worker);
+    cluster.apply(sample.manifests(to.version()));
+    sample.awaitFailure(WORKERS, "returned to service");
+    before.checkUnchanged();
+
+    cluster.plugin(
+        "package",
+        "rerun",
+        "kubeadm-upgrade",
+        "--stage=config",
+        "--node=" + worker.name(),
+        "--nodewright=" + WORKERS,
+        "--yes");
     sample.awaitComplete(WORKERS, 1);
-    return "restored, and upgraded by a retry";
+    return "refused, and upgraded by a rerun";
   }
 
   /// A node that joins at the new version is left alone.
