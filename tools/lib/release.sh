@@ -53,7 +53,7 @@ release() {
   note "published $version. Upload the files in dist/release to $url"
 }
 
-# Only the registry's own 404 for this version counts; any other failure could hide a published one.
+# Only the manifest's 404 for this version counts; any other failure could hide a published one.
 require_unpublished() {
   local answer
   if answer=$("$helm" show chart "oci://$registry/charts/nodewright" --version "$version" "${http[@]}" 2>&1); then

@@ -309,8 +309,8 @@ class LogsTest {
     CommandResult result = cluster.run(LOGS);
     assertEquals(1, result.code());
     assertEquals(
-        "Error: no pods found for package \"grub\" of nodewright \"tune\"; finished Jobs are kept"
-            + " only for a while, and logs on the host are under <agentLogRoot>/tune on the node\n",
+        "Error: no pods found for package \"grub\" of nodewright \"tune\"; the stage may not have"
+            + " run, or its Job has expired; logs on the host are under /var/log/skyhook/tune by default\n",
         result.err());
     CommandResult json = run("-o", "json");
     assertEquals(1, json.code());

@@ -46,6 +46,8 @@ public final class SensitiveForms {
   private static final Pattern WORD_OR_NUMBER =
       Pattern.compile("\\p{Lu}?\\p{Ll}{0,14}|\\p{Lu}{1,8}|[0-9]{1,3}");
 
+  private static final Pattern VERSION = Pattern.compile("v[0-9]{1,3}(?:\\.[0-9]{1,3}){1,2}");
+
   private SensitiveForms() {}
 
   /// The forms of a Secret's value. Of its fields, only ordinary words that it does not call a
@@ -61,7 +63,10 @@ public final class SensitiveForms {
   public static Stream<String> ofSetting(String name, String value) {
     Stream<String> parts =
         lines(value)
-            .filter(line -> CREDENTIAL.matcher(name + " " + line).find() || !ordinary(line))
+            .filter(
+                line ->
+                    CREDENTIAL.matcher(name + " " + line).find()
+                        || !(ordinary(line) || VERSION.matcher(line).matches()))
             .flatMap(line -> Stream.concat(Stream.of(line), credentials(line)));
     return withEncodings(parts, MIN_SETTING);
   }

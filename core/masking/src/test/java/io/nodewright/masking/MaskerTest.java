@@ -49,6 +49,8 @@ class MaskerTest {
     "MODE, failed, false",
     "UNIT, containerd.service, false",
     "sysctl.conf, vm.swappiness = 10, false",
+    "version, v1.34.3, false",
+    "PIN, v1.34.3, true",
     "DB_PASSWORD, sunshine, true",
     "DB_LOGIN, blue-river-stone, true",
     "app.conf, password = sunshine, true",

@@ -122,8 +122,8 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   private static String missing(String packageName, String nodeWright) {
-    return ("no pods found for package \"%s\" of nodewright \"%s\"; finished Jobs are kept only for a"
-            + " while, and logs on the host are under <agentLogRoot>/%s on the node")
+    return ("no pods found for package \"%s\" of nodewright \"%s\"; the stage may not have run, or its"
+            + " Job has expired; logs on the host are under /var/log/skyhook/%s by default")
         .formatted(packageName, nodeWright, nodeWright);
   }
 }
