@@ -4,6 +4,8 @@ import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
@@ -12,6 +14,8 @@ import io.nodewright.engine.status.Verdict;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class NodeStartThrottleTest {
 
@@ -76,5 +80,21 @@ class NodeStartThrottleTest {
     assertEquals(List.of(), fleet.nodesWithRunningJobs());
     assertEquals("0/4", fleet.published("nw").completeNodes());
     assertEquals("4/4", fleet.maxStarts(1).runToCompletion().published("nw").completeNodes());
+  }
+
+  /// Unrecorded results count as backlog, so throttling their nodes would keep the limit used up.
+  @ParameterizedTest
+  @EnumSource(names = {"PREFLIGHT", "NEEDS_INTERRUPT"})
+  void anInspectionIsRecordedWhileNoneMayStart(Inspection kind) {
+    Fixtures.PackageBuilder app = aPackage("a", "1.0.0").restarting("containerd");
+    fleet.nodeWright(
+        kind == Inspection.PREFLIGHT
+            ? aNodeWright("nw").with(app).preflight()
+            : aNodeWright("nw").with(app.whenRequired()));
+
+    fleet.settle().maxStarts(0).complete("n1", "a").settle();
+
+    assertEquals(1, fleet.allActions().stream().filter(Action.DeleteJob.class::isInstance).count());
+    assertEquals(List.of(), fleet.cordoned());
   }
 }

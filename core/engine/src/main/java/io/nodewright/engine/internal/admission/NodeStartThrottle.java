@@ -4,6 +4,7 @@ import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -68,6 +69,7 @@ public final class NodeStartThrottle {
     if ((node.complete() && node.record().managed().present())
         || node.record().cordons()
         || node.unfinishedJob()
+        || awaitsResult(node)
         || !(node.taintStep() instanceof TaintStep.Leave)) {
       return false;
     }
@@ -77,5 +79,11 @@ public final class NodeStartThrottle {
             ? !status.equals(Status.IN_PROGRESS.word()) && !status.equals(Status.ERRORING.word())
             : status.equals(NodeRecord.ABSENT) || status.equals(Status.COMPLETE.word());
     return idle && !node.busy();
+  }
+
+  /// A result counts as backlog until it is recorded, so that write must not wait for the backlog.
+  private static boolean awaitsResult(NodeContext node) {
+    return !node.ownInspections().stream().allMatch(JobFacts::deleting)
+        || node.ownJobs().stream().anyMatch(job -> !job.processed() && !job.deleting());
   }
 }
