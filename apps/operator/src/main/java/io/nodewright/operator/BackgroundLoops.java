@@ -43,14 +43,14 @@ record BackgroundLoops(
     }
     if (settings.succeededLimit() < Integer.MAX_VALUE) {
       SucceededJobLimit limit =
-          new SucceededJobLimit(api, settings.namespace(), settings.succeededLimit());
+          new SucceededJobLimit(api, scheduler, settings.namespace(), settings.succeededLimit());
       repeat("deleting succeeded Jobs", INTERVAL, () -> poll(limit));
     }
   }
 
   private void poll(SucceededJobLimit limit) {
     if (controller.active()) {
-      limit.enforce(controller.caches().jobs(), scheduler.instant());
+      limit.enforce(controller.caches().jobs());
     }
   }
 

@@ -45,7 +45,7 @@ public final class FakeKubeApi implements KubeApi {
   }
 
   /// Runs `task` once, just before the next request that matches `line` gets its response.
-  void during(String line, Runnable task) {
+  public void during(String line, Runnable task) {
     inFlight.put(line, task);
   }
 

@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.TrimmedCache;
 import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.ParallelCalls;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import java.net.HttpURLConnection;
@@ -16,7 +18,7 @@ import java.util.List;
 
 /// Deletes the oldest succeeded Jobs above a limit, before their TTL does. The Job controller reads
 /// every pod of the namespace for each Job, so finished ones slow down the rest.
-public record SucceededJobLimit(KubeApi api, String namespace, int limit) {
+public record SucceededJobLimit(KubeApi api, Scheduler scheduler, String namespace, int limit) {
 
   /// The shortest TTL that can be set, so that the limit deletes nothing that a TTL could not.
   private static final Duration MIN_AGE = Duration.ofMinutes(1);
@@ -25,21 +27,31 @@ public record SucceededJobLimit(KubeApi api, String namespace, int limit) {
   private static final int MAX_PER_CALL = 100;
 
   /// Deletes some of the excess. Jobs whose result is not recorded yet neither count nor go.
-  public void enforce(TrimmedCache<Job, JobFacts> cache, Instant now) {
-    for (JobFacts job : excess(cache.views().values(), limit, now)) {
-      try (var responses = cache.expectResponses()) {
-        new Deletions(api)
-            .deleteInBackground(Ref.job(namespace, job.name()), job.uid())
-            .ifPresentOrElse(responses::store, () -> cache.markDeleted(job.name(), job.uid()));
-      } catch (KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // a new Job has its name
-          throw e;
-        }
+  public void enforce(TrimmedCache<Job, JobFacts> cache) {
+    try {
+      // One at a time, deletions fall behind a rollout as soon as the API server is busy.
+      ParallelCalls.forEach(
+          scheduler,
+          excess(cache.views().values(), limit, scheduler.instant()),
+          job -> delete(cache, job));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void delete(TrimmedCache<Job, JobFacts> cache, JobFacts job) {
+    try (var responses = cache.expectResponses()) {
+      new Deletions(api)
+          .deleteInBackground(Ref.job(namespace, job.name()), job.uid())
+          .ifPresentOrElse(responses::store, () -> cache.markDeleted(job.name(), job.uid()));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // a new Job has its name
+        throw e;
       }
     }
   }
 
-  static List<JobFacts> excess(Collection<JobFacts> jobs, int limit, Instant now) {
+  private static List<JobFacts> excess(Collection<JobFacts> jobs, int limit, Instant now) {
     List<JobFacts> kept =
         jobs.stream()
             .filter(

@@ -9,6 +9,7 @@ import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.ParallelCalls;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;

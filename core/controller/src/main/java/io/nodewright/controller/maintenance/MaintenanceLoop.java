@@ -3,6 +3,7 @@ package io.nodewright.controller.maintenance;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.MaintenancePolicyCache;
 import io.nodewright.controller.port.NotLeaderException;
+import io.nodewright.controller.port.ParallelCalls;
 import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.publish.EventWriter;

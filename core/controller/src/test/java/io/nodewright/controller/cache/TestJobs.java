@@ -10,14 +10,14 @@ import io.nodewright.api.Keys;
 import java.util.Map;
 
 /// Fixtures: a stage Job on node `n1`, and its pod.
-final class TestJobs {
+public final class TestJobs {
 
   private static final Map<String, String> LABELS =
       Map.of(Keys.NAME, "nw", Keys.PACKAGE, "aide-1.0.0", Keys.STAGE, "apply", Keys.NODE, "n1");
 
   private TestJobs() {}
 
-  static Job job(String condition) {
+  public static Job job(String condition) {
     return new JobBuilder()
         .withNewMetadata()
         .withName("job")

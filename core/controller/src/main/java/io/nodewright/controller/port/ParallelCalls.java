@@ -1,6 +1,5 @@
-package io.nodewright.controller.maintenance;
+package io.nodewright.controller.port;
 
-import io.nodewright.controller.port.Scheduler;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,13 +9,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /// Runs blocking calls a few at a time.
-final class ParallelCalls {
+public final class ParallelCalls {
   private static final int MAX_CONCURRENT = 16;
 
   private ParallelCalls() {}
 
   /// Waits for all calls to end, then rethrows the first failure.
-  static <T> void forEach(Scheduler scheduler, Collection<T> items, Consumer<T> call)
+  public static <T> void forEach(Scheduler scheduler, Collection<T> items, Consumer<T> call)
       throws InterruptedException {
     Queue<T> remaining = new ConcurrentLinkedQueue<>(items);
     Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
