@@ -55,7 +55,7 @@ public final class KubeadmUpgradeScenario {
             .manifests(to.version())
             .replace("apply-flags: ", "apply-flags: --patches /etc/missing "));
     sample.awaitFailure(CONTROL_PLANE, "/etc/missing, which does not exist");
-    controlPlane.run("cp /usr/bin/kubelet /usr/local/bin");
+    controlPlane.run("install -D /usr/bin/kubelet /usr/local/bin/kubelet");
     cluster.apply(sample.manifests(to.version()));
     sample.awaitFailure(CONTROL_PLANE, "the kubelet runs /usr/bin/kubelet");
     controlPlane.run("rm /usr/local/bin/kubelet");
