@@ -15,7 +15,9 @@ SAVED=$PREVIOUS/saved
 # replace PROGRAM DIRECTORY: a rename, so that a crash cannot leave half a binary.
 replace() {
   local path
-  path=$(realpath "$(command -v "$1")")
+  path=$(command -v "$1")
+  # The service may run the link's target. Another program's target can be a launcher, such as snap.
+  [[ $1 != kubelet ]] || path=$(realpath "$path")
   install -m 755 "$2/$1" "$path.new"
   sync "$path.new"
   mv -Z "$path.new" "$path"
