@@ -81,7 +81,7 @@ final class RolloutConditions {
   }
 
   /// The condition, if it is true and describes the current spec.
-  static Optional<Condition> current(NodeWrightView nodeWright, String type) {
+  private static Optional<Condition> current(NodeWrightView nodeWright, String type) {
     return nodeWright
         .status()
         .trueCondition(type)

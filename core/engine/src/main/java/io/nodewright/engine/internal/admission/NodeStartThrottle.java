@@ -69,7 +69,6 @@ public final class NodeStartThrottle {
     if ((node.complete() && node.record().managed().present())
         || node.record().cordons()
         || node.unfinishedJob()
-        || awaitsResult(node)
         || !(node.taintStep() instanceof TaintStep.Leave)) {
       return false;
     }
@@ -78,7 +77,7 @@ public final class NodeStartThrottle {
         admission.running()
             ? !status.equals(Status.IN_PROGRESS.word()) && !status.equals(Status.ERRORING.word())
             : status.equals(NodeRecord.ABSENT) || status.equals(Status.COMPLETE.word());
-    return idle && !node.busy();
+    return idle && !node.busy() && !awaitsResult(node);
   }
 
   /// A result counts as backlog until it is recorded, so that write must not wait for the backlog.
