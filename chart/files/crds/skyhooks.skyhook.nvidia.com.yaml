@@ -430,9 +430,6 @@ spec:
                             default: false
                             description: The package has uninstall steps. They also run when the NodeWright is deleted.
                             type: boolean
-                        required:
-                          - apply
-                          - enabled
                         type: object
                         x-kubernetes-validations:
                           - rule: '!self.apply || self.enabled'

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -85,10 +84,6 @@ final class ManifestSchemas {
     if (schema.has("x-kubernetes-int-or-string")) {
       schema.remove("anyOf");
       schema.putArray("type").add("integer").add("string");
-    }
-    // The API server fills in defaults before it looks for required fields.
-    if (schema.path("required") instanceof ArrayNode required) {
-      required.removeIf(name -> schema.path("properties").path(name.asString()).has("default"));
     }
     schema.remove(
         schema.propertyNames().stream()

@@ -2,7 +2,6 @@ package io.nodewright.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
-import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /// A package's `uninstall` settings.
@@ -10,12 +9,10 @@ import org.jspecify.annotations.Nullable;
 public record UninstallSettings(
     @JsonPropertyDescription(
             "The package has uninstall steps. They also run when the NodeWright is deleted.")
-        @Required
         @Default("false")
         @Nullable Boolean enabled,
     @JsonPropertyDescription(
             "Uninstall the package from all selected nodes. Requires enabled. Setting it back"
                 + " to false reinstalls the package.")
-        @Required
         @Default("false")
         @Nullable Boolean apply) {}

@@ -1,6 +1,7 @@
 package io.nodewright.api.crd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.nodewright.api.Crds;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Checks that the committed CRDs match those generated from the Java types.
 class CrdFilesTest {
@@ -42,5 +45,26 @@ class CrdFilesTest {
         Stream.of(Crds.yaml(), Crds.legacyYaml())
             .flatMap(List::stream)
             .collect(Collectors.toSet()));
+  }
+
+  /// kubectl validates the items of a `List` itself, and applies no defaults first.
+  @ParameterizedTest
+  @MethodSource("names")
+  void noRequiredFieldHasADefault(String name) {
+    for (JsonNode schema :
+        new YAMLMapper().readTree(CrdGenerator.files().get(name)).findValues("openAPIV3Schema")) {
+      assertNoRequiredDefault(schema);
+    }
+  }
+
+  private static void assertNoRequiredDefault(JsonNode schema) {
+    schema
+        .path("required")
+        .forEach(
+            field ->
+                assertFalse(
+                    schema.path("properties").path(field.asString("")).has("default"),
+                    field::toString));
+    schema.forEach(CrdFilesTest::assertNoRequiredDefault);
   }
 }
