@@ -4,6 +4,8 @@ import static io.nodewright.cli.MaintenancePolicyTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
@@ -13,6 +15,7 @@ import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,27 @@ record UndoOnServerTest(PlanCluster cluster) {
   }
 
   @Test
+  void undoSaysThatADroppedSafeguardHoldsIt() {
+    cluster.rollOut("held", PlanCluster.nodeWright("held", "1", PACKAGES.formatted("1.0.0")));
+    cluster.rollOut("held", PlanCluster.nodeWright("held", "1", PACKAGES.formatted("2.0.0")));
+    // The webhook would correct the annotation.
+    mutateOnly(new LabelSelectorBuilder().addToMatchLabels("matches", "nothing").build());
+    try {
+      Await.until(
+          "the annotation is stored",
+          PlanCluster.TIMEOUT,
+          () ->
+              annotate("held", Keys.SAFEGUARDS, "\"rollout.pauseAt\"")
+                  .containsKey(Keys.SAFEGUARDS));
+      assertContains(
+          succeeds("rollout undo held --yes"), "is held, and returns to revision 1 only");
+    } finally {
+      mutateOnly(new LabelSelector());
+      annotate("held", Keys.SAFEGUARDS, "\"\"");
+    }
+  }
+
+  @Test
   void undoLeavesATimeoutOfZeroANumber() {
     for (String version : List.of("1.0.0", "2.0.0")) {
       cluster.rollOut(
@@ -123,14 +147,32 @@ record UndoOnServerTest(PlanCluster cluster) {
     assertContains(succeeds("rollout undo zero --dry-run=client -o yaml"), "stageTimeout: 0");
   }
 
-  private void annotate(String name, String key, String json) {
+  private void mutateOnly(LabelSelector objects) {
     cluster
+        .client()
+        .admissionRegistration()
+        .v1()
+        .mutatingWebhookConfigurations()
+        .resources()
+        .forEach(
+            each ->
+                each.accept(
+                    stored ->
+                        stored
+                            .getWebhooks()
+                            .forEach(webhook -> webhook.setObjectSelector(objects))));
+  }
+
+  private Map<String, String> annotate(String name, String key, String json) {
+    return cluster
         .client()
         .resources(NodeWright.class)
         .withName(name)
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\":{\"annotations\":{\"%s\":%s}}}".formatted(key, json));
+            "{\"metadata\":{\"annotations\":{\"%s\":%s}}}".formatted(key, json))
+        .getMetadata()
+        .getAnnotations();
   }
 
   private String succeeds(String command) {

@@ -134,14 +134,20 @@ final class RolloutUndoCommand implements Callable<Integer> {
                             .formatted(tool, nodeWright.name(), edit.target().number())));
     session.confirm(confirm.given());
     session.nodeWrights().mergeIfSameSpec(nodeWright, edit.patch());
+    // The edit may itself have corrected the spec.
+    NodeWrightView edited = session.nodeWrights().manifest(nodeWright.name()).view();
     session
         .resultPrinter()
         .result(
             "NodeWright \"%1$s\" %2$s"
-                .formatted(nodeWright.name(), outcome(nodeWright, edit.target().number())));
+                .formatted(nodeWright.name(), outcome(edited, edit.target().number())));
   }
 
   private static String outcome(NodeWrightView nodeWright, long revision) {
+    if (!nodeWright.specProblems().isEmpty()) {
+      return "is held, and returns to revision %d only after this is corrected: %s"
+          .formatted(revision, String.join("; ", nodeWright.specProblems()));
+    }
     if (nodeWright.paused() || nodeWright.disabled()) {
       return "is %s, and returns to revision %d only after kubectl nodewright %s %s"
           .formatted(
