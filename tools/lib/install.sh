@@ -34,7 +34,8 @@ install_command() {
   check_destination
   write_values
   operator_tag=unbuilt agent_tag=unbuilt
-  run_helm --dry-run=client >/dev/null || die 'Helm refuses this installation; nothing was built or changed'
+  run_helm --dry-run=client >"$INSTALL_WORK/rendered" || die 'Helm refuses this installation; nothing was built or changed'
+  check_pull_secrets
   confirm_install
   deliver_images
   cluster get namespace "$namespace" >/dev/null 2>&1 || cluster create namespace "$namespace" >&2
@@ -163,6 +164,19 @@ run_helm() {
     --set-string "$manager.image.repository=$registry/operator,$manager.image.tag=$operator_tag,$manager.image.digest=" \
     --set-string "$manager.agent.repository=$registry/agent,$manager.agent.tag=$agent_tag,$manager.agent.digest=" \
     ${kind:+--set-string "$manager.image.pullPolicy=IfNotPresent,$manager.env.packagePullPolicy=IfNotPresent"} "$@"
+}
+
+# The kubelet ignores a pull Secret that is missing or has another type.
+check_pull_secrets() {
+  local names name type create=''
+  names=$(awk -F'"' '/^ *imagePullSecrets:$/ { listed = 1; next } !/^ *- name: "/ { listed = 0 } listed && !seen[$2]++ { print $2 }' "$INSTALL_WORK/rendered")
+  for name in $names; do
+    type=$(cluster get secret --namespace "$namespace" --ignore-not-found --output 'jsonpath={.type}' -- "$name")
+    [[ $type != kubernetes.io/docker* ]] || continue
+    [ -z "$type" ] || die "the image pull Secret $name has the type $type; replace it with one from kubectl create secret docker-registry"
+    cluster get namespace "$namespace" >/dev/null 2>&1 || create="kubectl create namespace $namespace, and then "
+    die "namespace $namespace has no Secret $name; correct imagePullSecret or imagePullSecrets, or run ${create}kubectl --namespace $namespace create secret docker-registry $name --docker-server HOST --docker-username USER --docker-password PASSWORD"
+  done
 }
 
 confirm_install() {

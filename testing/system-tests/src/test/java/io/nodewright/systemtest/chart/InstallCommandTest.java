@@ -48,6 +48,14 @@ class InstallCommandTest {
     stops(OperatorProcess.freeAddress() + " --yes", "cannot reach the registry");
     stops(registry + " --set=controllerManager.replicas=many --yes", "Helm refuses");
     stops(registry, "Context: ", "Sized for: 2 nodes", "not confirmed");
+    stops(registry + " --set imagePullSecret=login --yes", "no Secret login", "create namespace");
+    shell(0, "kubectl create namespace ops && kubectl -n ops create secret generic opaque");
+    shell(
+        0,
+        "kubectl -n ops create secret docker-registry login --docker-username a --docker-password b");
+    String login = registry + " -n ops --set imagePullSecret=login";
+    stops(login + " --set imagePullSecrets[0].name=opaque --yes", "has the type Opaque");
+    stops(login, "not confirmed");
     assertNull(sandbox.client().namespaces().withName("nodewright").get());
 
     shell(
