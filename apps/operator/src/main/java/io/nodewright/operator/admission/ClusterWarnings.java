@@ -20,8 +20,6 @@ record ClusterWarnings(
     AdmissionContext context, LiveLookups lookUps, BestEffortLookups bestEffort) {
 
   List<String> ofNodeWright(NodeWright nodeWright) {
-    Callable<Optional<String>> left =
-        () -> ReachWarnings.leftBehind(NodeWrightViews.of(nodeWright), context.nodes().get());
     ControlPlaneWarning rule =
         new ControlPlaneWarning(
             context.settings(),
@@ -35,14 +33,19 @@ record ClusterWarnings(
                 NodeWrightViews.of(nodeWright), rule.nodes(), lookUps::maintenancePolicies);
     Callable<Optional<String>> groups =
         () -> GroupWarning.of(NodeWrightViews.of(nodeWright), rule.nodes());
-    return bestEffort
-        .results(
-            nodeWright.isMarkedForDeletion()
-                ? List.of(left)
-                : List.of(warning, reach, groups, left))
-        .stream()
-        .flatMap(Optional::stream)
-        .toList();
+    return found(List.of(warning, reach, groups, () -> leftBehind(nodeWright)));
+  }
+
+  List<String> ofDeletion(NodeWright nodeWright) {
+    return found(List.of(() -> leftBehind(nodeWright)));
+  }
+
+  private Optional<String> leftBehind(NodeWright nodeWright) {
+    return ReachWarnings.leftBehind(NodeWrightViews.of(nodeWright), context.nodes().get());
+  }
+
+  private List<String> found(List<Callable<Optional<String>>> rules) {
+    return bestEffort.results(rules).stream().flatMap(Optional::stream).toList();
   }
 
   List<String> ofPolicy(Guardrails spec) {

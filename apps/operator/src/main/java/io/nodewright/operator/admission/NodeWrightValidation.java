@@ -7,7 +7,6 @@ import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
@@ -15,22 +14,19 @@ import java.util.function.Function;
 ///
 /// @param recorded finds the nodes that have state for the stored object's packages
 /// @param policies given a name, tells whether that DeploymentPolicy exists
-/// @param clusterWarnings the warnings about a valid spec or a deletion that depend on the
-///   cluster's nodes
 record NodeWrightValidation(
     Function<NodeWright, RecordedPackages> recorded,
     Function<String, PolicyPresence> policies,
-    Function<NodeWright, List<String>> clusterWarnings)
+    ClusterWarnings clusterWarnings)
     implements AdmissionWebhook {
 
   @Override
   public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
       NodeWright stored = stored(request);
-      stored.getMetadata().setDeletionTimestamp(Instant.EPOCH.toString()); // as it will be
       return AdmissionResponse.of(
               NodeWrightRules.onDelete(NodeWrightViews.of(stored), recorded.apply(stored)))
-          .withWarnings(clusterWarnings.apply(stored));
+          .withWarnings(clusterWarnings.ofDeletion(stored));
     }
     NodeWright written;
     try {
@@ -45,7 +41,7 @@ record NodeWrightValidation(
             && written.getMetadata().getDeletionTimestamp() == null
             && !request.object().path("spec").equals(request.oldObject().path("spec"));
     return AdmissionResponse.of(review)
-        .withWarnings(rollsOut ? clusterWarnings.apply(written) : List.of());
+        .withWarnings(rollsOut ? clusterWarnings.ofNodeWright(written) : List.of());
   }
 
   private Review review(AdmissionRequest request, NodeWright written) {

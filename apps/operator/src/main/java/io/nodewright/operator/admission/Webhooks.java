@@ -47,9 +47,7 @@ public final class Webhooks implements AutoCloseable {
             new NodeWrightMutation(),
             PATH.formatted("validate", "nodewright"),
             new NodeWrightValidation(
-                new RecordedPackagesLookup(context.nodes()),
-                lookUps::policy,
-                warnings::ofNodeWright),
+                new RecordedPackagesLookup(context.nodes()), lookUps::policy, warnings),
             PATH.formatted("mutate", "deploymentpolicy"),
             request -> AdmissionResponse.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),

@@ -59,8 +59,7 @@ class ClusterWarningsTest {
           new BestEffortLookups(Duration.ofMinutes(1)));
   private final AdmissionWebhook policies = new MaintenanceValidation(warnings, Clock.systemUTC());
   private final AdmissionWebhook nodeWrights =
-      new NodeWrightValidation(
-          _ -> RecordedPackages.NONE, _ -> PolicyPresence.PRESENT, warnings::ofNodeWright);
+      new NodeWrightValidation(_ -> RecordedPackages.NONE, _ -> PolicyPresence.PRESENT, warnings);
 
   @Test
   void aPolicyIsAcceptedWithAllItsWarnings() {
@@ -220,7 +219,7 @@ class ClusterWarningsTest {
                     new RecordedPackages.OnNode.Packages(
                         new TreeMap<>(Map.of("grub|1.0.0", true))))));
     AdmissionWebhook installed =
-        new NodeWrightValidation(_ -> recorded, _ -> PolicyPresence.PRESENT, _ -> List.of());
+        new NodeWrightValidation(_ -> recorded, _ -> PolicyPresence.PRESENT, warnings);
     List<String> stays = List.of("package \"grub\": its changes stay on the hosts; .*nodes: a.");
     assertLinesMatch(stays, accepted(installed, update(REBOOT, "")));
     assertLinesMatch(stays, accepted(installed, delete(REBOOT)));
