@@ -32,7 +32,7 @@ public record HostConfig(Map<String, String> files) {
   private static final Pattern SECOND_SYSCTL =
       Pattern.compile(" (vm|net|fs|kernel|user|dev)[./][^ =]++ ?=");
 
-  private static final Map<String, String> KUBELET_SYSCTLS =
+  static final Map<String, String> KUBELET_SYSCTLS =
       Map.of(
           "vm.overcommit_memory",
           "1",

@@ -2,8 +2,13 @@ package io.nodewright.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,5 +91,19 @@ class HostConfigTest {
 
   private static HostConfig config(String key, String text) {
     return new HostConfig(Map.of(key, text));
+  }
+
+  @Test
+  void warnsAboutEachSysctlThatTheHostReservesForTheKubelet() throws IOException {
+    String version = Catalog.resolve(HostConfig.IMAGE).version();
+    String script =
+        Files.readString(Path.of("../../library/host", version, "skyhook_dir/lib/sysctl.sh"));
+    String declared = script.replaceFirst("(?s).*KUBELET_SYSCTLS=\\((.*?)\\).*", "$1");
+    assertEquals(
+        Pattern.compile("\\[(\\S+)]=(\\d+)")
+            .matcher(declared)
+            .results()
+            .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2))),
+        HostConfig.KUBELET_SYSCTLS);
   }
 }
