@@ -10,10 +10,12 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.KnownSteps;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.ParsedAnnotation;
 import io.nodewright.engine.snapshot.RolloutRecord;
@@ -42,6 +44,15 @@ final class InspectionMutations {
     if (!safeguards.on(Safeguard.REPAIR_APPROVAL)
         && view.status().observedGeneration() == view.generation()) {
       return withRollout(seen, view, List.of(), rollout.preflight());
+    }
+    if (!safeguards.on(Safeguard.UNKNOWN_STEPS)) {
+      var packages = new TreeMap<>(view.spec().packages());
+      packages.replaceAll(
+          (_, each) ->
+              each.toBuilder()
+                  .inspection(each.inspection().with(new KnownSteps(true, true, false)))
+                  .build());
+      return withSpec(seen, view, view.spec().toBuilder().packages(packages).build());
     }
     if (!safeguards.on(Safeguard.PREFLIGHT_RESULT)) {
       return withFailedPreflights(seen);
@@ -90,14 +101,13 @@ final class InspectionMutations {
       FleetSnapshot seen, NodeWrightView view, List<PauseStep> pauseAt, boolean preflight) {
     RolloutSettings old = view.spec().rollout();
     var rollout = new RolloutSettings(pauseAt, old.onFailure(), old.historyLimit(), preflight);
+    return withSpec(seen, view, view.spec().toBuilder().rollout(rollout).build());
+  }
+
+  private static FleetSnapshot withSpec(
+      FleetSnapshot seen, NodeWrightView view, NodeWrightSpec spec) {
     SortedMap<String, NodeWrightView> views = new TreeMap<>(seen.nodeWrights());
-    views.put(
-        view.name(),
-        RolloutMutations.copy(
-            view,
-            view.disabled(),
-            view.spec().toBuilder().rollout(rollout).build(),
-            view.status()));
+    views.put(view.name(), RolloutMutations.copy(view, view.disabled(), spec, view.status()));
     return Mutations.with(seen, seen.nodes(), views);
   }
 

@@ -114,6 +114,8 @@ public enum Safeguard {
   FIRST_ANSWER("first-answer"),
   /// A node is drained or interrupted even if `needs-interrupt` asks for that only after `config`.
   SECOND_ANSWER("second-answer"),
+  /// `apply` and `upgrade` are skipped only for a package that is known to have no such steps.
+  UNKNOWN_STEPS("unknown-steps"),
   /// A recheck never runs on a node at the same time as another NodeWright's Job.
   RECHECK_ALONE("recheck-alone"),
   /// A repair also runs the steps that are marked as done.

@@ -82,6 +82,7 @@ class MutantsTest {
       PREFLIGHT_OPT_IN,          V-opt-in,       ONE_NODE_AT_A_TIME,
       FIRST_ANSWER,              V-needless,     HOSTS_NEED_DIFFERENT_DISRUPTIONS,
       SECOND_ANSWER,             V-running,      HOSTS_NEED_DIFFERENT_DISRUPTIONS,
+      UNKNOWN_STEPS,             V-new-record,   ONE_NODE_AT_A_TIME,
       RECHECK_ALONE,             V-exclusive,    VERIFY_DURING_ANOTHER_ROLLOUT,
       REPAIR_ALL_STEPS,          V-drift,        TWO_HOSTS_DRIFT_UNDER_PAUSE_AT,
       OVERTAKEN_RESPONSES,       V-cache,        RERUN_WITH_LATE_RESPONSES,
