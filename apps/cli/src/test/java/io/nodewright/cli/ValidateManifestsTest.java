@@ -7,6 +7,7 @@ import io.nodewright.api.Keys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,5 +48,52 @@ class ValidateManifestsTest {
 
     assertEquals(1, result.code());
     assertTrue(result.out().contains("prod/a.yaml:1: " + error), result::toString);
+  }
+
+  @Test
+  void aWarningHasTheLineOfItsField(@TempDir Path root) throws IOException {
+    Path file =
+        Files.writeString(
+            root.resolve("a.yaml"),
+            """
+        apiVersion: v1
+        kind: List
+        items:
+          - apiVersion: nodewright.nvidia.com/v1alpha1
+            kind: NodeWright
+            metadata:
+              name: a
+              annotations:
+                nodewright.nvidia.com/paused: "true" # has no effect
+            spec:
+              interruptionBudget:
+                count: 0 # admits no node
+              drainConfig:
+                gracePeriod: 0s # by force
+              autoTaintNewNodes: true # unless runtimeRequired
+              packages:
+                tuning:
+                  image: nodewright.internal/host
+                  version: 1.0.0 # outdated
+                  configMap:
+                    sysctl.conf: kernel.panic = 1 # the kubelet requires
+                    grub.conf: iommu=pt # after a reboot
+          - apiVersion: nodewright.nvidia.com/v1alpha1
+            kind: MaintenancePolicy
+            metadata: {name: a}
+            spec:
+              soak: 1m # holds no other node
+        """);
+    CommandResult result = CommandResult.of(Map.of(), "validate", "-f", file.toString());
+    List<String> lines = Files.readAllLines(file);
+    for (int i = 0; i < lines.size(); i++) {
+      String[] parts = lines.get(i).split("# ", 2);
+      String warning =
+          "Warning: .*a.yaml:%d: .*%s.*".formatted(i + 1, parts.length == 2 ? parts[1] : "");
+      assertEquals(
+          parts.length == 2,
+          result.err().lines().anyMatch(each -> each.matches(warning)),
+          lines.get(i) + result);
+    }
   }
 }

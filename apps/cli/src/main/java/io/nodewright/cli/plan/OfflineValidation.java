@@ -103,7 +103,8 @@ public final class OfflineValidation {
         ManifestMistakes.of(json).forEach(each -> report(each, lines, prefix));
         removeNulls(object.json());
         object.json().remove("status");
-        attempt(() -> violations(object).forEach(each -> report(each, lines, prefix)));
+        attempt(
+            () -> violations(object, lines, prefix).forEach(each -> report(each, lines, prefix)));
       }
     } else if (!json.isNull()) {
       errors.add(lines.of(prefix, 0) + ": not a Kubernetes object; set apiVersion and kind");
@@ -129,7 +130,7 @@ public final class OfflineValidation {
             + (message.startsWith(violation.path()) ? message : violation.path() + ": " + message));
   }
 
-  private List<Violation> violations(ManifestObject object) {
+  private List<Violation> violations(ManifestObject object, FieldLines lines, String prefix) {
     PlanInputKind kind = PlanInputKind.of(object);
     List<Violation> malformed =
         Stream.concat(
@@ -141,7 +142,9 @@ public final class OfflineValidation {
     }
     try {
       Review review = review(kind, object);
-      review.warnings().forEach(each -> warnings.add(object.source() + ": " + each.message()));
+      review
+          .warnings()
+          .forEach(each -> warnings.add(lines.of(prefix + each.path(), 0) + ": " + each.message()));
       warnIfRepeated(object);
       return review.violations();
     } catch (JacksonException e) {
@@ -186,11 +189,14 @@ public final class OfflineValidation {
     List<Warning> warnings = new ArrayList<>(review.warnings());
     if (ReachWarnings.interruptsWithoutBudget(view)) {
       warnings.add(
-          new Warning("", ReachWarnings.NO_BUDGET + ", unless a MaintenancePolicy limits them"));
+          new Warning(
+              "",
+              ReachWarnings.NO_BUDGET + ", unless a MaintenancePolicy limits them",
+              "spec.interruptionBudget"));
     }
     HostPackageReview.conflicts(view, view, () -> List.of("each node")).stream()
         .distinct()
-        .forEach(text -> warnings.add(new Warning("", text)));
+        .forEach(text -> warnings.add(new Warning("", text, "spec.packages")));
     // The webhook leaves some fields to the CRD's CEL rules. The operator checks those again.
     Stream<Violation> others =
         view.specProblems().stream()
@@ -221,7 +227,7 @@ public final class OfflineValidation {
         Stream.concat(
                 PolicyWarnings.ofSpec(policy.spec(), now).stream(),
                 PolicyWarnings.ofWhileDisrupted(policy).stream())
-            .map(text -> new Warning("", text))
+            .map(text -> new Warning("", text, withPath(text).path()))
             .toList());
   }
 

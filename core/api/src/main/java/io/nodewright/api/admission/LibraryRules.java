@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +74,8 @@ final class LibraryRules {
   }
 
   /// A warning for each key that may need an interrupt which the package does not declare.
-  static List<String> missingInterrupts(PackageDefinition stored) {
-    List<String> warnings = new ArrayList<>();
+  static Map<String, String> missingInterrupts(PackageDefinition stored) {
+    Map<String, String> warnings = new TreeMap<>();
     Map<String, InterruptDefinition> onEdit = LibrarySpecs.configInterrupts(stored);
     for (String key : new TreeSet<>(NullDefaults.map(stored.configMap()).keySet())) {
       String needed =
@@ -89,13 +90,13 @@ final class LibraryRules {
           "%s may take effect only after a %s; "
               .formatted(key, needed.equals("reboot") ? "reboot" : "restart");
       if (!provides(stored.interrupt(), needed)) {
-        warnings.add(prefix + "set interrupt: {type: reboot, when: Required}");
+        warnings.put(key, prefix + "set interrupt: {type: reboot, when: Required}");
       } else if (onEdit.entrySet().stream()
           .noneMatch(
               each ->
                   ConfigKeyPattern.matches(each.getKey(), key)
                       && provides(each.getValue(), needed))) {
-        warnings.add(prefix + "give its configInterrupts entry the type " + needed);
+        warnings.put(key, prefix + "give its configInterrupts entry the type " + needed);
       }
     }
     return warnings;
@@ -103,9 +104,10 @@ final class LibraryRules {
 
   /// Warns about `configMap` keys that the package does not run and no script mentions. A package
   /// that accepts any key cannot reject a mistyped one, such as `aply.sh`.
-  static List<String> unusedKeys(PackageDefinition stored) {
+  static Map<String, String> unusedKeys(PackageDefinition stored) {
     Map<String, String> config = NullDefaults.map(stored.configMap());
-    return config.keySet().stream()
+    Map<String, String> warnings = new TreeMap<>();
+    config.keySet().stream()
         .sorted()
         .filter(
             key ->
@@ -117,11 +119,13 @@ final class LibraryRules {
         .filter(
             key ->
                 config.values().stream().noneMatch(text -> NullDefaults.text(text).contains(key)))
-        .map(
+        .forEach(
             key ->
-                "%s is not run, and no script names it; see: kubectl nodewright package show %s"
-                    .formatted(key, stored.image()))
-        .toList();
+                warnings.put(
+                    key,
+                    "%s is not run, and no script names it; see: kubectl nodewright package show %s"
+                        .formatted(key, stored.image())));
+    return warnings;
   }
 
   /// An error for each key whose `when: Required` interrupt would never run.

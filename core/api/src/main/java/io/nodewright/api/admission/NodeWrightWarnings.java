@@ -54,7 +54,12 @@ final class NodeWrightWarnings {
     SafeguardFields.NODEWRIGHT
         .problem(write.metadata(), write.spec())
         .ifPresent(
-            text -> warnings.found.add(new Warning("W20", "the NodeWright is held: " + text)));
+            text ->
+                warnings.found.add(
+                    new Warning(
+                        "W20",
+                        "the NodeWright is held: " + text,
+                        "metadata.annotations." + Keys.SAFEGUARDS)));
     warnings.eachPackage(warnings::library);
     write.packagesAfter().values().forEach(warnings::untestedEdit);
     write.packagesAfter().values().forEach(warnings::sysctls);
@@ -90,6 +95,7 @@ final class NodeWrightWarnings {
       add(
           "W1",
           name,
+          "uninstall",
           "uninstall cancelled; the package will be reinstalled on nodes where the"
               + " uninstall had started");
     }
@@ -100,7 +106,11 @@ final class NodeWrightWarnings {
     if (uninstallRequested(now)
         && !uninstallRequested(before)
         && write.context().recorded().nodesWith(name).isEmpty()) {
-      add("W2", name, "uninstall.apply is true before any install; it will never be installed");
+      add(
+          "W2",
+          name,
+          "uninstall.apply",
+          "uninstall.apply is true before any install; it will never be installed");
     }
   }
 
@@ -111,6 +121,7 @@ final class NodeWrightWarnings {
       add(
           "W3",
           name,
+          "version",
           "version changed while uninstall.apply is true; %s is not installed until it is false"
               .formatted(now.version()));
     }
@@ -119,7 +130,11 @@ final class NodeWrightWarnings {
   private void configKeys(String name, PackageDefinition now, @Nullable PackageDefinition before) {
     for (String key : new TreeSet<>(NullDefaults.map(now.configMap()).keySet())) {
       if (!CONFIG_KEY.matcher(key).matches() || key.equals(".") || key.equals("..")) {
-        add("W4", name, "configMap key \"%s\" is not a valid ConfigMap key".formatted(key));
+        add(
+            "W4",
+            name,
+            "configMap." + key,
+            "configMap key \"%s\" is not a valid ConfigMap key".formatted(key));
       }
     }
   }
@@ -130,6 +145,7 @@ final class NodeWrightWarnings {
       add(
           "W5",
           name,
+          "version",
           "version %s has build metadata, which is not allowed in an image tag"
               .formatted(now.version()));
     }
@@ -145,7 +161,8 @@ final class NodeWrightWarnings {
           new Warning(
               "W6",
               "deploymentPolicy \"%s\" not found; the rollout is blocked until it exists"
-                  .formatted(policy)));
+                  .formatted(policy),
+              "spec.deploymentPolicy"));
     }
   }
 
@@ -155,13 +172,15 @@ final class NodeWrightWarnings {
       found.add(
           new Warning(
               "W10",
-              "interruptionBudget.percent: 0 still allows one node at a time; use count: 0 to allow none"));
+              "interruptionBudget.percent: 0 still allows one node at a time; use count: 0 to allow none",
+              "spec.interruptionBudget.percent"));
     }
     if (budget != null && Objects.equals(budget.count(), 0)) {
       found.add(
           new Warning(
               "W10",
-              "interruptionBudget.count: 0 admits no node; nothing is installed or uninstalled until it is raised"));
+              "interruptionBudget.count: 0 admits no node; nothing is installed or uninstalled until it is raised",
+              "spec.interruptionBudget.count"));
     }
   }
 
@@ -174,13 +193,15 @@ final class NodeWrightWarnings {
       found.add(
           new Warning(
               "W16",
-              "drainConfig.gracePeriod: 0s deletes pods by force, so stages start while their containers still run; use 1s or more, or omit it to use each pod's own"));
+              "drainConfig.gracePeriod: 0s deletes pods by force, so stages start while their containers still run; use 1s or more, or omit it to use each pod's own",
+              "spec.drainConfig.gracePeriod"));
     }
     if (drain != null && !NullDefaults.flag(drain.ignoreDaemonSets(), true)) {
       found.add(
           new Warning(
               "W17",
-              "drainConfig.ignoreDaemonSets: false evicts nothing, because the DaemonSet controller lets all its pods tolerate the cordon"));
+              "drainConfig.ignoreDaemonSets: false evicts nothing, because the DaemonSet controller lets all its pods tolerate the cordon",
+              "spec.drainConfig.ignoreDaemonSets"));
     }
   }
 
@@ -192,7 +213,8 @@ final class NodeWrightWarnings {
           new Warning(
               "W11",
               "nodeSelectors: the label %s does not reflect a NodeWright that selects by it; use priority to run after other NodeWrights"
-                  .formatted(Keys.NODE_STATUS)));
+                  .formatted(Keys.NODE_STATUS),
+              "spec.nodeSelectors"));
     }
   }
 
@@ -202,7 +224,8 @@ final class NodeWrightWarnings {
           new Warning(
               "W12",
               "the annotation %s has no effect unless it is the ID of spec.packages, \"%s\""
-                  .formatted(Keys.ROLLBACK_TO, write.revisionId())));
+                  .formatted(Keys.ROLLBACK_TO, write.revisionId()),
+              "metadata.annotations." + Keys.ROLLBACK_TO));
     }
   }
 
@@ -211,12 +234,17 @@ final class NodeWrightWarnings {
     if (!NullDefaults.flag(spec.runtimeRequired(), false)) {
       if (NullDefaults.flag(spec.autoTaintNewNodes(), false)) {
         found.add(
-            new Warning("W7", "autoTaintNewNodes has no effect unless runtimeRequired is true"));
+            new Warning(
+                "W7",
+                "autoTaintNewNodes has no effect unless runtimeRequired is true",
+                "spec.autoTaintNewNodes"));
       }
       if (NullDefaults.flag(spec.runtimeRequiredCordonAfter(), false)) {
         found.add(
             new Warning(
-                "W7", "runtimeRequiredCordonAfter has no effect unless runtimeRequired is true"));
+                "W7",
+                "runtimeRequiredCordonAfter has no effect unless runtimeRequired is true",
+                "spec.runtimeRequiredCordonAfter"));
       }
     }
   }
@@ -235,6 +263,7 @@ final class NodeWrightWarnings {
       add(
           "W9",
           name,
+          "interrupt",
           "the interrupt does not run on nodes where the package is complete; to run it there: package rerun --stage interrupt");
     }
   }
@@ -250,15 +279,17 @@ final class NodeWrightWarnings {
       add(
           "W15",
           now.name(),
+          before.env().equals(now.env()) ? "image" : "env",
           "an edit to env or the image runs nothing on nodes where the package is complete, so they do not test it; change version or configMap too");
     }
   }
 
   private void library(String name, PackageDefinition now, @Nullable PackageDefinition before) {
-    LibraryRules.missingInterrupts(now).forEach(text -> add("W13", name, text));
-    LibraryRules.unusedKeys(now).forEach(text -> add("W14", name, text));
+    LibraryRules.missingInterrupts(now)
+        .forEach((key, text) -> add("W13", name, "configMap." + key, text));
+    LibraryRules.unusedKeys(now).forEach((key, text) -> add("W14", name, "configMap." + key, text));
     if (!uninstallRequested(now)) {
-      LibraryRules.outdated(now).ifPresent(text -> add("W18", name, text));
+      LibraryRules.outdated(now).ifPresent(text -> add("W18", name, "version", text));
     }
   }
 
@@ -266,12 +297,16 @@ final class NodeWrightWarnings {
     if (now.image().equals(HostConfig.IMAGE)) {
       new HostConfig(now.configMap())
           .doubtfulSysctls()
-          .forEach(text -> add("W22", now.name(), text));
+          .forEach(text -> add("W22", now.name(), "configMap.sysctl.conf", text));
     }
   }
 
-  private void add(String rule, String name, String what) {
-    found.add(new Warning(rule, "package \"%s\": %s".formatted(name, what)));
+  private void add(String rule, String name, String field, String what) {
+    found.add(
+        new Warning(
+            rule,
+            "package \"%s\": %s".formatted(name, what),
+            "spec.packages." + name + "." + field));
   }
 
   /// Whether `uninstall.enabled` and `uninstall.apply` are both true.

@@ -23,11 +23,13 @@ final class PauseDisableWarnings {
       annotations.forEach(
           (name, value) -> {
             if (resembles(name, key) && !"false".equalsIgnoreCase(value)) {
-              found.add(warning("annotation %s: \"%s\"".formatted(name, value), key));
+              found.add(
+                  warning(
+                      "annotation %s: \"%s\"".formatted(name, value), key, "annotations." + name));
             }
           });
       if (NullDefaults.map(metadata.getLabels()).containsKey(key)) {
-        found.add(warning("label " + key, key));
+        found.add(warning("label " + key, key, "labels." + key));
       }
     }
     return found;
@@ -38,9 +40,10 @@ final class PauseDisableWarnings {
     return name.matches("(?i)((nodewright|skyhook)[^/]*/)?" + verb + "d?");
   }
 
-  private static Warning warning(String what, String key) {
+  private static Warning warning(String what, String key, String field) {
     return new Warning(
         "IneffectiveSwitch",
-        "%s has no effect; set the annotation %s to exactly \"true\"".formatted(what, key));
+        "%s has no effect; set the annotation %s to exactly \"true\"".formatted(what, key),
+        "metadata." + field);
   }
 }

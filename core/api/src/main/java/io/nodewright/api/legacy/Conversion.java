@@ -1,6 +1,7 @@
 package io.nodewright.api.legacy;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.admission.Warning;
 import io.nodewright.api.value.Patches;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,14 +128,21 @@ public final class Conversion {
 
   /// One warning for each package whose image tag is not its version.
   public static List<String> ignoredTags(JsonNode skyhook) {
-    List<String> warnings = new ArrayList<>();
+    return tagWarnings(skyhook).stream().map(Warning::message).toList();
+  }
+
+  static List<Warning> tagWarnings(JsonNode skyhook) {
+    List<Warning> warnings = new ArrayList<>();
     for (var each : skyhook.at("/spec/packages").properties()) {
       String image = each.getValue().path("image").stringValue("");
       String version = each.getValue().path("version").stringValue("");
       if (!image(image, version).equals(withoutTag(image))) {
         warnings.add(
-            "package \"%s\": the tag of image \"%s\" is ignored, and version %s is pulled; remove the tag, which a NodeWright rejects"
-                .formatted(each.getKey(), image, version));
+            new Warning(
+                "W8",
+                "package \"%s\": the tag of image \"%s\" is ignored, and version %s is pulled; remove the tag, which a NodeWright rejects"
+                    .formatted(each.getKey(), image, version),
+                "spec.packages." + each.getKey() + ".image"));
       }
     }
     return warnings;

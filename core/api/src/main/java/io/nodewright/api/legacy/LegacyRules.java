@@ -147,7 +147,7 @@ public record LegacyRules(
 
   private Review deprecated(JsonNode object, Review review) {
     List<Warning> warnings = new ArrayList<>(review.warnings());
-    Conversion.ignoredTags(object).forEach(each -> warnings.add(new Warning("W8", each)));
+    warnings.addAll(Conversion.tagWarnings(object));
     warnings.addFirst(
         new Warning(
             "W8",
