@@ -19,6 +19,9 @@ final class AgentProcess implements AutoCloseable {
 
   private static final long TIMEOUT_SECONDS = 30;
 
+  /// A line may follow a gibibyte of other output.
+  private static final long LINE_TIMEOUT_SECONDS = 300;
+
   private final Process process;
   private final StreamCollector stdout;
   private final StreamCollector stderr;
@@ -125,7 +128,7 @@ final class AgentProcess implements AutoCloseable {
     }
 
     void await(Predicate<String> wanted) {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LINE_TIMEOUT_SECONDS);
       synchronized (lines) {
         while (lines.stream().noneMatch(wanted)) {
           long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
