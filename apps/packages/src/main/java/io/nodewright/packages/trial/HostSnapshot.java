@@ -30,7 +30,7 @@ final class HostSnapshot {
   /// A directory on this machine that backs part of the host's file system.
   ///
   /// @param path where it is mounted on the host
-  /// @param leftOut host paths to ignore, with everything below them
+  /// @param leftOut host paths to ignore, with everything below them; may end in `*`
   private record Mount(Path folder, String path, List<String> leftOut) {
 
     boolean overlay() {
@@ -67,7 +67,7 @@ final class HostSnapshot {
                 return true;
               }
               String there = path + "/" + name;
-              if (leftOut.contains(there)) {
+              if (leftOut.stream().anyMatch(each -> matches(each, there))) {
                 return false;
               }
               Optional<FileState> found = FileState.at(at, overlay());
@@ -78,6 +78,12 @@ final class HostSnapshot {
             }
           });
     }
+  }
+
+  private static boolean matches(String pattern, String path) {
+    return pattern.endsWith("*")
+        ? path.startsWith(pattern.substring(0, pattern.length() - 1))
+        : path.equals(pattern);
   }
 
   /// Takes a snapshot.

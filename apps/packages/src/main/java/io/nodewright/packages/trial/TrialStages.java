@@ -23,7 +23,13 @@ final class TrialStages {
   /// Paths that the agent, the standard library and the stubs keep state in. They do not count as
   /// changes.
   private static final List<String> IGNORED_PATHS =
-      List.of(InstalledPackage.STATE, InstalledPackage.LOGS, "/var/lib/nodewright", "/run/trial");
+      List.of(
+          InstalledPackage.STATE,
+          InstalledPackage.LOGS,
+          "/var/lib/nodewright",
+          "/run/nodewright-os-updates.*",
+          "/var/log/nodewright-os-updates.*",
+          "/run/trial");
 
   private static final String BANNER_END = "-".repeat(20) + "\n";
 
