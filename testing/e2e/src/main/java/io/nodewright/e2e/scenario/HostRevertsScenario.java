@@ -135,7 +135,7 @@ public record HostRevertsScenario(RealCluster cluster, HelmRelease install, Gues
     return new NodeWrightClient(cluster);
   }
 
-  /// Each call starts a service in the guest, so polling must leave its emulated CPUs some time.
+  /// Each call starts a service in the guest, so polling must leave its emulated CPU some time.
   private String output(String script) {
     return guest.run("sleep 20\n" + script).orElse("");
   }
