@@ -32,8 +32,8 @@ final class InitialPackageRecordInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
-    if (change.after() instanceof NodeWright
-        && context.state().nodeWrights().get(change.name()) instanceof NodeWrightView view) {
+    NodeWrightView view = context.state().nodeWrights().get(change.name());
+    if (change.after() instanceof NodeWright && view != null) {
       view.spec().packages().values().stream()
           .filter(LibraryMark::on)
           .forEach(spec -> configOnly.add(new PackageInstallKey(view.name(), spec.name())));
