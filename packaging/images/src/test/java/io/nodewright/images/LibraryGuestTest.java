@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.FieldSource;
 /// Runs the standard library from the agent image, in a guest that boots through GRUB. The checks
 /// are in `src/test/grub`.
 @Tag("slow")
-@Timeout(value = 3, unit = TimeUnit.HOURS)
 class LibraryGuestTest {
   static final List<String> CHECKS =
       List.of(
@@ -55,6 +54,7 @@ class LibraryGuestTest {
   private static String output = "";
 
   @BeforeAll
+  @Timeout(value = 3, unit = TimeUnit.HOURS)
   static void runScenario(@TempDir Path folder) throws IOException {
     SystemdMachine machine = new SystemdMachine(folder);
     machine.install(

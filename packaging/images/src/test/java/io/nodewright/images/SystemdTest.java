@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the agent image against real systemd. The checks are in `src/test/systemd/scenario.sh`.
 @Tag("slow")
-@Timeout(value = 2, unit = TimeUnit.HOURS)
 class SystemdTest {
 
   private static String output = "";
 
   @BeforeAll
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   static void runScenario(@TempDir Path folder) throws IOException {
     SystemdMachine machine = new SystemdMachine(folder);
     machine.install(List.of());
