@@ -43,7 +43,9 @@ forget_new_kernel() {
 make_default_kernel() {
   if uses_grubby; then run grubby "--set-default=/boot/vmlinuz-$1"; return; fi
   local entry submenu
-  entry=$(grep -m 1 -o "gnulinux-$1-advanced-[^']*" "$GRUB_CFG") || die "$GRUB_CFG has no entry for kernel $1; run update-grub on this host"
+  # The line that sets the default may name the entry too.
+  entry=$(sed -nE "/^\s*menuentry /!d; s/.*'(gnulinux-${1//+/[+]}-advanced-[^']*)'.*/\1/p; T; q" "$GRUB_CFG")
+  [[ $entry ]] || die "$GRUB_CFG has no entry for kernel $1; run update-grub on this host"
   submenu=$(sed -nE "s/^submenu .*'(gnulinux-advanced-[^']*)'.*/\1>/p" "$GRUB_CFG")
   make_directory "${KERNEL_DEFAULTS%/*}"
   printf '%s\n' '# Managed by NodeWright. It is removed once the newest kernel has booted.' "GRUB_DEFAULT='$submenu$entry'" "NODEWRIGHT_KERNEL=$1" |

@@ -71,19 +71,20 @@ join_or_leave_trial() {
 # The root file system has the new module settings too, so any other boot mounts the old ones over them.
 # The copies are beside them, because /var may not be mounted yet. modprobe reads only *.conf.
 hide_trial_files_from_other_boots() {
-  local file mounts=()
+  local file mounts=() loaders='systemd-modules-load.service systemd-udev-trigger.service'
   for file in $(changed_files | grep ^/etc/modprobe.d/ || true); do
     make_directory /etc/modprobe.d
     [[ -e $file.$OLD_SUFFIX ]] || { cat "$file" 2>/dev/null || true; } | write_state "$file.$OLD_SUFFIX"
   done
   for file in /etc/modprobe.d/*."$OLD_SUFFIX"; do
     file=${file%.*}
+    [[ ! $file =~ /zz-nodewright-([^.]+)\..+\.conf$ ]] || loaders+=" modprobe@${BASH_REMATCH[1]}.service"
     # A file that the change removes has no mount point.
     mounts+=("ExecStart=-/bin/mount --bind $file.$OLD_SUFFIX $file" "ExecStart=-/usr/bin/install -D $file.$OLD_SUFFIX /run${file#/etc}")
   done
   ((${#mounts[@]})) || return 0
   printf '%s\n' '# Managed by NodeWright. It is removed after the trial boot.' '[Unit]' 'Description=Hide module settings that failed their trial boot' \
-    DefaultDependencies=no 'ConditionKernelCommandLine=!nodewright.trial' 'Before=systemd-modules-load.service systemd-udev-trigger.service' \
+    DefaultDependencies=no 'ConditionKernelCommandLine=!nodewright.trial' "Before=$loaders" \
     '[Service]' Type=oneshot "${mounts[@]}" | write_state "$UNITS/$TRIAL_UNIT"
   make_directory "$UNITS/sysinit.target.wants"
   ln -sfn "../$TRIAL_UNIT" "$UNITS/sysinit.target.wants/"

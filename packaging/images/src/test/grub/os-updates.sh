@@ -84,6 +84,8 @@ the_host_returns_to_its_old_kernel_and_does_not_try_again() {
   fails agent post-interrupt os-updates
   grep -q 'did not come up with kernel 6.99.0-2-cloud-amd64' /agent.log
   answers needs-interrupt os-updates live
+  eventually is_unwatched
+  update-grub
 }
 
 a_good_kernel_shares_its_trial_with_an_argument() {
