@@ -10,6 +10,7 @@ TRIAL_ENTRY=nodewright-trial
 TRIAL_INITRAMFS=/boot/nodewright-trial.img
 TRIAL_DEFAULTS=/etc/default/grub.d/zzz-nodewright-trial.cfg
 TRIAL_UNIT=nodewright-failed-trial.service
+TRIAL_ORDER=/etc/systemd/system/modprobe@.service.d/nodewright-trial.conf
 TRIAL_GENERATOR=/etc/grub.d/42_nodewright_trial
 OLD_SUFFIX=nodewright-old
 # A panic, or a root file system that cannot be mounted, reboots. The kubelet requires this timeout.
@@ -71,21 +72,22 @@ join_or_leave_trial() {
 # The root file system has the new module settings too, so any other boot mounts the old ones over them.
 # The copies are beside them, because /var may not be mounted yet. modprobe reads only *.conf.
 hide_trial_files_from_other_boots() {
-  local file mounts=() loaders='systemd-modules-load.service systemd-udev-trigger.service'
+  local file mounts=() header='# Managed by NodeWright. It is removed after the trial boot.'
   for file in $(changed_files | grep ^/etc/modprobe.d/ || true); do
     make_directory /etc/modprobe.d
     [[ -e $file.$OLD_SUFFIX ]] || { cat "$file" 2>/dev/null || true; } | write_state "$file.$OLD_SUFFIX"
   done
   for file in /etc/modprobe.d/*."$OLD_SUFFIX"; do
     file=${file%.*}
-    [[ ! $file =~ /zz-nodewright-([^.]+)\..+\.conf$ ]] || loaders+=" modprobe@${BASH_REMATCH[1]}.service"
     # A file that the change removes has no mount point.
     mounts+=("ExecStart=-/bin/mount --bind $file.$OLD_SUFFIX $file" "ExecStart=-/usr/bin/install -D $file.$OLD_SUFFIX /run${file#/etc}")
   done
   ((${#mounts[@]})) || return 0
-  printf '%s\n' '# Managed by NodeWright. It is removed after the trial boot.' '[Unit]' 'Description=Hide module settings that failed their trial boot' \
-    DefaultDependencies=no 'ConditionKernelCommandLine=!nodewright.trial' "Before=$loaders" \
+  printf '%s\n' "$header" '[Unit]' 'Description=Hide module settings that failed their trial boot' \
+    DefaultDependencies=no 'ConditionKernelCommandLine=!nodewright.trial' 'Before=systemd-modules-load.service systemd-udev-trigger.service' \
     '[Service]' Type=oneshot "${mounts[@]}" | write_state "$UNITS/$TRIAL_UNIT"
+  make_directory "${TRIAL_ORDER%/*}"
+  printf '%s\n' "$header" '[Unit]' "After=$TRIAL_UNIT" | write_state "$TRIAL_ORDER"
   make_directory "$UNITS/sysinit.target.wants"
   ln -sfn "../$TRIAL_UNIT" "$UNITS/sysinit.target.wants/"
 }
@@ -167,8 +169,9 @@ close_unused_trial() {
   [[ ! -e $TRIAL/initramfs ]] || schedule update-initramfs
   if uses_grubby; then close_grubby_trial; else schedule update-grub; fi
   [[ ! -e $TRIAL/new-kernel ]] || make_default_kernel "$(<"$TRIAL/new-kernel")"
-  rm -f "$TRIAL_GENERATOR" "$TRIAL_DEFAULTS" "$TRIAL_INITRAMFS" "$UNITS"/{,sysinit.target.wants/}"$TRIAL_UNIT" /etc/modprobe.d/*."$OLD_SUFFIX"
+  rm -f "$TRIAL_GENERATOR" "$TRIAL_DEFAULTS" "$TRIAL_INITRAMFS" "$TRIAL_ORDER" "$UNITS"/{,sysinit.target.wants/}"$TRIAL_UNIT" /etc/modprobe.d/*."$OLD_SUFFIX"
   remove_directory /etc/modprobe.d
+  remove_directory "${TRIAL_ORDER%/*}"
   remove_directory "$UNITS/sysinit.target.wants"
   remove_directory "${TRIAL_DEFAULTS%/*}"
   rm -rf "$TRIAL"

@@ -266,6 +266,8 @@ they_become_permanent_without_a_further_stage() {
 a_trial_boot_panics() {
   configure host revert-after 1m module_options.conf 'options loop max_part=7 max_loop=9' blacklist.conf nbd grub.conf 'nosmt init=/bin/false'
   roll_out host
+  systemctl daemon-reload
+  systemctl show -p After modprobe@nbd.service | grep -q nodewright-failed-trial
   will_reboot
 }
 
@@ -277,6 +279,7 @@ the_next_boot_has_neither_its_arguments_nor_its_module_settings() {
   eventually is_unwatched
   fails grep -r nbd /etc/modprobe.d
   fails grep modprobe.d /proc/mounts
+  test ! -e /etc/systemd/system/modprobe@.service.d
   fails agent post-interrupt host
   grep -q 'did not come up with the new kernel arguments or modules' /agent.log
 }
