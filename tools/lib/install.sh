@@ -168,14 +168,15 @@ run_helm() {
 
 # The kubelet ignores a pull Secret that is missing or has another type.
 check_pull_secrets() {
-  local names name type create=''
+  local names name type create='' command
+  printf -v command 'kubectl --context %q' "$context"
   names=$(awk -F'"' '/^ *imagePullSecrets:$/ { listed = 1; next } !/^ *- name: "/ { listed = 0 } listed && !seen[$2]++ { print $2 }' "$INSTALL_WORK/rendered")
   for name in $names; do
     type=$(cluster get secret --namespace "$namespace" --ignore-not-found --output 'jsonpath={.type}' -- "$name")
     [[ $type != kubernetes.io/docker* ]] || continue
     [ -z "$type" ] || die "the image pull Secret $name has the type $type; replace it with one from kubectl create secret docker-registry"
-    cluster get namespace "$namespace" >/dev/null 2>&1 || create="kubectl create namespace $namespace, and then "
-    die "namespace $namespace has no Secret $name; correct imagePullSecret or imagePullSecrets, or run ${create}kubectl --namespace $namespace create secret docker-registry $name --docker-server HOST --docker-username USER --docker-password PASSWORD"
+    cluster get namespace "$namespace" >/dev/null 2>&1 || create="$command create namespace $namespace, and then "
+    die "namespace $namespace has no Secret $name; correct imagePullSecret or imagePullSecrets, or run $create$command --namespace $namespace create secret docker-registry $name --docker-server HOST --docker-username USER --docker-password PASSWORD"
   done
 }
 

@@ -48,7 +48,11 @@ class InstallCommandTest {
     stops(OperatorProcess.freeAddress() + " --yes", "cannot reach the registry");
     stops(registry + " --set=controllerManager.replicas=many --yes", "Helm refuses");
     stops(registry, "Context: ", "Sized for: 2 nodes", "not confirmed");
-    stops(registry + " --set imagePullSecret=login --yes", "no Secret login", "create namespace");
+    stops(
+        registry + " --set imagePullSecret=login --yes",
+        "no Secret login",
+        "run kubectl --context ",
+        "then kubectl --context ");
     shell(0, "kubectl create namespace ops && kubectl -n ops create secret generic opaque");
     shell(
         0,
