@@ -72,8 +72,9 @@ public final class NodeWrightClient {
   /// Sends a merge patch, provided that the spec is still the one in `seen`. Status updates in the
   /// meantime do not matter.
   ///
+  /// @return the NodeWright as the patch left it
   /// @throws Failure if the spec has changed
-  public void mergeIfSameSpec(NodeWrightView seen, ObjectNode patch) {
+  public NodeWrightView mergeIfSameSpec(NodeWrightView seen, ObjectNode patch) {
     for (int tries = 1; ; tries++) {
       NodeWrightView now = manifest(seen.name()).view();
       if (!now.uid().equals(seen.uid()) || now.generation() != seen.generation()) {
@@ -83,8 +84,8 @@ public final class NodeWrightClient {
       }
       patch.withObjectProperty("metadata").put("resourceVersion", now.resourceVersion());
       try {
-        merge(PATH + "/" + ApiClient.encoded(seen.name()), seen.name(), patch);
-        return;
+        byte[] stored = merge(PATH + "/" + ApiClient.encoded(seen.name()), seen.name(), patch);
+        return NodeWrightViews.of(api.typed(stored, NodeWright.class));
       } catch (ApiFailure e) {
         if (!e.conflict() || tries == MAX_TRIES) {
           throw e;
@@ -215,9 +216,9 @@ public final class NodeWrightClient {
     merge(PATH + "/" + ApiClient.encoded(name) + "/status", name, patch);
   }
 
-  private void merge(String path, String name, JsonNode patch) {
+  private byte[] merge(String path, String name, JsonNode patch) {
     try {
-      api.merge(path, patch);
+      return api.merge(path, patch);
     } catch (ApiFailure e) {
       throw e.notFound() ? missing(name) : e;
     }

@@ -133,9 +133,8 @@ final class RolloutUndoCommand implements Callable<Integer> {
                         "%s manages this NodeWright, and its next sync rolls out the undone change again; suspend the sync, and commit the output of kubectl nodewright rollout undo %s --to-revision %d --dry-run=client -o yaml"
                             .formatted(tool, nodeWright.name(), edit.target().number())));
     session.confirm(confirm.given());
-    session.nodeWrights().mergeIfSameSpec(nodeWright, edit.patch());
     // The edit may itself have corrected the spec.
-    NodeWrightView edited = session.nodeWrights().manifest(nodeWright.name()).view();
+    NodeWrightView edited = session.nodeWrights().mergeIfSameSpec(nodeWright, edit.patch());
     session
         .resultPrinter()
         .result(
