@@ -19,9 +19,6 @@ final class AgentProcess implements AutoCloseable {
 
   private static final long TIMEOUT_SECONDS = 30;
 
-  /// A line may follow a gibibyte of other output.
-  private static final long LINE_TIMEOUT_SECONDS = 300;
-
   private final Process process;
   private final StreamCollector stdout;
   private final StreamCollector stderr;
@@ -84,11 +81,15 @@ final class AgentProcess implements AutoCloseable {
   }
 
   void awaitStdout(String line) {
-    stdout.await(found -> found.equals(line));
+    stdout.await(found -> found.equals(line), TIMEOUT_SECONDS);
   }
 
   void awaitStderr(String part) {
-    stderr.await(found -> found.contains(part));
+    awaitStderr(part, TIMEOUT_SECONDS);
+  }
+
+  void awaitStderr(String part, long seconds) {
+    stderr.await(found -> found.contains(part), seconds);
   }
 
   RunResult awaitExit() throws InterruptedException {
@@ -127,8 +128,8 @@ final class AgentProcess implements AutoCloseable {
       }
     }
 
-    void await(Predicate<String> wanted) {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LINE_TIMEOUT_SECONDS);
+    void await(Predicate<String> wanted, long seconds) {
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
       synchronized (lines) {
         while (lines.stream().noneMatch(wanted)) {
           long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());

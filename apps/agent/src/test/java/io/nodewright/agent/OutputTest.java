@@ -119,7 +119,7 @@ class OutputTest {
         List.of("bash", "-c", "exec \"$@\" > >(wc -c > " + host.path("/count") + ")", "counted");
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
     try (AgentProcess agent = AgentProcess.start(counted, List.of(), host.env, arguments)) {
-      agent.awaitStderr("all written");
+      agent.awaitStderr("all written", 300);
       long resident = agent.peakResidentMib();
       unblockStep();
 
