@@ -56,6 +56,9 @@ final class OperatorProcess {
   /// Below the kubelet's 3 s probe timeout, so that our response can still name the failed check.
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
+  /// Short enough to end a stall of the virtual threads before the leader loses its Lease.
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(2);
+
   private static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
 
   private final OperatorSettings settings;
@@ -129,6 +132,7 @@ final class OperatorProcess {
   ///
   /// @throws IOException if a port cannot be bound
   void start() throws IOException {
+    CarrierWatchdog.start(STALL_TIMEOUT);
     PermissionCheck.begin(client, settings);
     webhooks = serveWebhooks();
     serveProbes();
