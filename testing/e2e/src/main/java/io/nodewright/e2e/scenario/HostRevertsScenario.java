@@ -109,6 +109,7 @@ public record HostRevertsScenario(RealCluster cluster, HelmRelease install, Gues
         kind: NodeWright
         metadata: {name: %s}
         spec:
+          priority: 1 # other parts' NodeWrights select the guest, but do not tolerate it
           nodeSelectors: {matchLabels: {kubernetes.io/hostname: %s}}
           additionalTolerations: [{key: guest, operator: Exists}]
           rollout: {onFailure: %s}

@@ -15,6 +15,10 @@ public record RollingRebootScenario(RealCluster cluster) {
   /// Runs the scenario and returns a one-line summary.
   public String rollOut() throws IOException {
     Map<String, String> before = bootIds();
+    Map<String, Long> earlierBoots = new TreeMap<>();
+    for (RealNode node : cluster.nodes()) {
+      earlierBoots.put(node.name(), boots(node));
+    }
     int least;
     int samples;
     try (Workload workload = new Workload(cluster)) {
@@ -44,8 +48,9 @@ public record RollingRebootScenario(RealCluster cluster) {
       CheckFailedException.unless(
           !bootId(after, node).equals(bootId(before, node)),
           node.name() + ": the boot ID did not change");
+      long reboots = boots(node) - earlierBoots.getOrDefault(node.name(), 0L);
       CheckFailedException.unless(
-          boots(node) == 2, node.name() + ": booted " + boots(node) + " times, not twice");
+          reboots == 1, node.name() + ": rebooted " + reboots + " times, not once");
       CheckFailedException.unless(
           bootId(after, node).equals(node.bootId()),
           node.name() + ": the Node's boot ID differs from the host's");
