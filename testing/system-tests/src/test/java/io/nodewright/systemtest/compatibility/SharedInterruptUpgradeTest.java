@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Release 82773312 records the failure of a shared interrupt only for the first package. After an
 /// upgrade, each remedy must work for the second. Each remedy has its own NodeWright and node.
@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedInterruptUpgradeTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final String PINNED_AGENT = "controllerManager.manager.agent.tag=pinned";
   private static final PackageRef SECOND = new PackageRef("second", "1.0.0");
 
   private final TestFolder folder = new TestFolder();
@@ -76,15 +77,17 @@ class SharedInterruptUpgradeTest {
     folder.close();
   }
 
-  @ParameterizedTest(name = "the Job has failed: {0}")
-  @ValueSource(booleans = {true, false})
-  void theUpgradeRerunsNothingAndEachRemedyWorks(boolean failed) throws IOException {
+  @ParameterizedTest(name = "the Job has failed: {0}; the agent changes: {1}")
+  @CsvSource({"true, false", "false, false", "true, true"})
+  void onlyANewAgentRetriesTheInterruptAndEachRemedyWorks(boolean failed, boolean newAgent)
+      throws IOException {
     failUnderTheRelease(failed);
-    Set<String> before = jobs();
+    Set<String> before = jobs(!newAgent);
+    List<String> values = newAgent ? List.of() : List.of(PINNED_AGENT);
 
-    try (OperatorProcess _ = ChartRelease.install(sandbox, List.of()).startOperator()) {
+    try (OperatorProcess _ = ChartRelease.install(sandbox, values).startOperator()) {
       untilAll("the second package shows the failure", each -> erroring(each) == 2);
-      assertEquals(before, jobs());
+      assertEquals(before, jobs(!newAgent));
 
       for (Remedy each : Remedy.values()) {
         Files.writeString(sandbox.node(each.node).file("/var/log/steps"), "");
@@ -112,7 +115,9 @@ class SharedInterruptUpgradeTest {
         ChartRelease.install(
             sandbox,
             previous.root().resolve("chart"),
-            List.of("controllerManager.manager.env.jobBackoffLimit=" + (failed ? 1 : 100)));
+            List.of(
+                PINNED_AGENT,
+                "controllerManager.manager.env.jobBackoffLimit=" + (failed ? 1 : 100)));
     sandbox.images().addAgent(installed.agentImage());
     addPackage("1.0.0");
     addPackage("2.0.0");
@@ -204,7 +209,7 @@ class SharedInterruptUpgradeTest {
     sandbox.images().addPackage("nodewright.local/unit:" + version, source);
   }
 
-  private Set<String> jobs() {
+  private Set<String> jobs(boolean withInterrupts) {
     return sandbox
         .client()
         .batch()
@@ -216,6 +221,7 @@ class SharedInterruptUpgradeTest {
         .getItems()
         .stream()
         .filter(job -> job.getMetadata().getDeletionTimestamp() == null)
+        .filter(job -> withInterrupts || !job.getMetadata().getName().contains("-interrupt-"))
         .map(job -> job.getMetadata().getUid())
         .collect(Collectors.toSet());
   }
