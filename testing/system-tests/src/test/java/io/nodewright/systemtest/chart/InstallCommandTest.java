@@ -52,6 +52,7 @@ class InstallCommandTest {
         registry + " --set imagePullSecret=login --yes",
         "no Secret login",
         "run kubectl --context ",
+        "create namespace",
         "then kubectl --context ");
     shell(0, "kubectl create namespace ops && kubectl -n ops create secret generic opaque");
     shell(
