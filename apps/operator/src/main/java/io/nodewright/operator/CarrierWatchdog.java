@@ -60,6 +60,8 @@ final class CarrierWatchdog {
       scheduler.setParallelism(usual);
     }
     // Logged only now, because a stalled thread may have held the logger's lock.
-    LOG.atInfo().addKeyValue("carriers", carriers).log("stalled virtual threads have resumed");
+    LOG.atInfo()
+        .addKeyValue("threads", carriers)
+        .log("all worker threads were busy or blocked; added threads until work resumed");
   }
 }
