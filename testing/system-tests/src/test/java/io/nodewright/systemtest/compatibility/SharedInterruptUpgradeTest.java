@@ -43,6 +43,7 @@ class SharedInterruptUpgradeTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String PINNED_AGENT = "controllerManager.manager.agent.tag=pinned";
+  private static final Predicate<String> INTERRUPT = name -> name.contains("-interrupt-");
   private static final PackageRef SECOND = new PackageRef("second", "1.0.0");
 
   private final TestFolder folder = new TestFolder();
@@ -82,12 +83,26 @@ class SharedInterruptUpgradeTest {
   void onlyANewAgentRetriesTheInterruptAndEachRemedyWorks(boolean failed, boolean newAgent)
       throws IOException {
     failUnderTheRelease(failed);
-    Set<String> before = jobs(!newAgent);
+    Set<String> interrupts = jobs(INTERRUPT);
+    Set<String> others = jobs(INTERRUPT.negate());
+    assertEquals(Remedy.values().length, interrupts.size());
     List<String> values = newAgent ? List.of() : List.of(PINNED_AGENT);
 
     try (OperatorProcess _ = ChartRelease.install(sandbox, values).startOperator()) {
       untilAll("the second package shows the failure", each -> erroring(each) == 2);
-      assertEquals(before, jobs(!newAgent));
+      if (newAgent) {
+        Await.until(
+            "every interrupt has a new Job",
+            TIMEOUT,
+            Duration.ofSeconds(1),
+            () ->
+                jobs(INTERRUPT).stream().filter(uid -> !interrupts.contains(uid)).count()
+                    == interrupts.size());
+        untilAll("the retries fail too", each -> erroring(each) == 2);
+      } else {
+        assertEquals(interrupts, jobs(INTERRUPT));
+      }
+      assertEquals(others, jobs(INTERRUPT.negate()));
 
       for (Remedy each : Remedy.values()) {
         Files.writeString(sandbox.node(each.node).file("/var/log/steps"), "");
@@ -209,7 +224,7 @@ class SharedInterruptUpgradeTest {
     sandbox.images().addPackage("nodewright.local/unit:" + version, source);
   }
 
-  private Set<String> jobs(boolean withInterrupts) {
+  private Set<String> jobs(Predicate<String> names) {
     return sandbox
         .client()
         .batch()
@@ -221,7 +236,7 @@ class SharedInterruptUpgradeTest {
         .getItems()
         .stream()
         .filter(job -> job.getMetadata().getDeletionTimestamp() == null)
-        .filter(job -> withInterrupts || !job.getMetadata().getName().contains("-interrupt-"))
+        .filter(job -> names.test(job.getMetadata().getName()))
         .map(job -> job.getMetadata().getUid())
         .collect(Collectors.toSet());
   }
