@@ -1,7 +1,5 @@
 package io.nodewright.bench;
 
-import io.nodewright.engine.Decision;
-import io.nodewright.engine.Engine;
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -97,16 +95,15 @@ final class PlanningFleet {
     this.size = size;
     policies.put("three", policy());
     for (int k = 0; k < NODE_WRIGHTS; k++) {
-      nodeWrights.put(name(k), nodeWright(k, PublishedStatus.NONE));
+      nodeWrights.put(name(k), nodeWright(k));
       for (int which = 0; which < 2; which++) {
         ConfigMapView map = configMap(k, which);
         configMaps.put(map.name(), map);
       }
     }
-    settle();
   }
 
-  /// A snapshot in which every node and Job is a new object.
+  /// A snapshot that needs no write, in which every node and Job is a new object.
   ///
   /// @param restarts a restart count for each node record and Job; vary it so that snapshots differ
   FleetSnapshot snapshot(int restarts) {
@@ -120,53 +117,15 @@ final class PlanningFleet {
         jobs.put(node.name(), List.of(job(node.name(), activeNodeWright(i), restarts)));
       }
     }
-    return snapshot(nodes, jobs);
-  }
-
-  /// A snapshot that reuses the objects of `seen`, except for one in-progress node and its Job.
-  FleetSnapshot withOneNodeChanged(FleetSnapshot seen, int restarts) {
-    SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
-    SortedMap<String, List<JobFacts>> jobs = new TreeMap<>(seen.jobs());
-    NodeView node = node(1, records(restarts));
-    nodes.put(node.name(), node);
-    jobs.put(node.name(), List.of(job(node.name(), activeNodeWright(1), restarts)));
-    return snapshot(nodes, jobs);
-  }
-
-  /// Sets the status of the NodeWright with index `k`.
-  void store(int k, PublishedStatus status) {
-    nodeWrights.put(name(k), nodeWright(k, status));
-  }
-
-  /// A new snapshot that reuses the node and Job objects of `seen`.
-  FleetSnapshot again(FleetSnapshot seen) {
-    return snapshot(new TreeMap<>(seen.nodes()), new TreeMap<>(seen.jobs()));
-  }
-
-  private FleetSnapshot snapshot(
-      SortedMap<String, NodeView> nodes, SortedMap<String, List<JobFacts>> jobs) {
-    return new FleetSnapshot(
-        SETTINGS,
-        nodes,
-        new TreeMap<>(nodeWrights),
-        new TreeMap<>(policies),
-        jobs,
-        configMaps,
-        new TreeMap<>(),
-        Map.of(),
-        new TreeMap<>());
-  }
-
-  /// Runs the engine a few times, so that the statuses have realistic compartments and batches.
-  private void settle() {
-    Engine engine = new Engine();
-    for (int round = 0; round < 3; round++) {
-      FleetSnapshot seen = snapshot(0);
-      for (int k = 0; k < NODE_WRIGHTS; k++) {
-        Decision decision = engine.decide(seen, name(k), NOW);
-        store(k, decision.status());
-      }
-    }
+    return SteadyState.of(
+        FleetSnapshot.empty(SETTINGS).toBuilder()
+            .nodes(nodes)
+            .nodeWrights(nodeWrights)
+            .policies(policies)
+            .jobs(jobs)
+            .configMaps(configMaps)
+            .build(),
+        NOW);
   }
 
   private static ConfigMapView configMap(int k, int which) {
@@ -286,7 +245,7 @@ final class PlanningFleet {
         false);
   }
 
-  private static NodeWrightView nodeWright(int k, PublishedStatus status) {
+  private static NodeWrightView nodeWright(int k) {
     SortedMap<String, String> after = new TreeMap<>();
     after.put(ref(k, 0).name(), "1.0.0");
     SortedMap<String, PackageSpec> packages = new TreeMap<>();
@@ -319,7 +278,7 @@ final class PlanningFleet {
             false,
             packages),
         List.of(),
-        status);
+        PublishedStatus.NONE);
   }
 
   private static PolicyView policy() {

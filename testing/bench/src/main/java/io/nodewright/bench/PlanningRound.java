@@ -3,11 +3,18 @@ package io.nodewright.bench;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.Engine;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -35,7 +42,7 @@ public class PlanningRound {
     NONE,
     /// One in-progress node has changed.
     ONE,
-    /// Every node and Job is a new, changed object.
+    /// Every node and Job is another object, and every package record has changed.
     ALL
   }
 
@@ -46,10 +53,11 @@ public class PlanningRound {
 
   private final Engine engine = new Engine();
   private final DecisionCache memory = new DecisionCache();
-  private PlanningFleet fleet = new PlanningFleet(0);
-  private FleetSnapshot seen = fleet.snapshot(0);
+  private final SortedMap<String, NodeWrightView> nodeWrights = new TreeMap<>();
+  private FleetSnapshot seen = new PlanningFleet(0).snapshot(0);
+  private List<FleetSnapshot> alternating = List.of();
   private List<Decision> decisions = List.of();
-  private int state;
+  private int round;
 
   /// An auxiliary JMH counter for CPU time, which other load on the machine affects less than wall
   /// time.
@@ -60,27 +68,42 @@ public class PlanningRound {
     public double processor;
   }
 
-  /// Creates the cluster and runs a few rounds to reach a steady state.
+  /// Creates the two states of the cluster between which the rounds alternate.
   @Setup(Level.Trial)
   public void settle() {
-    fleet = new PlanningFleet(nodes);
-    seen = fleet.snapshot(state);
-    for (int i = 0; i < 3; i++) {
-      seen = fleet.again(seen);
-      decide(new CpuCounters());
-      store();
+    PlanningFleet fleet = new PlanningFleet(nodes);
+    FleetSnapshot first = fleet.snapshot(0);
+    FleetSnapshot second =
+        switch (change) {
+          case NONE -> first;
+          case ONE -> withNodes(first, fleet.snapshot(1), Set.of(first.jobs().firstKey()));
+          case ALL -> withNodes(first, fleet.snapshot(1), first.nodes().keySet());
+        };
+    alternating = List.of(first, second);
+    nodeWrights.putAll(first.nodeWrights());
+  }
+
+  private static FleetSnapshot withNodes(
+      FleetSnapshot base, FleetSnapshot changed, Set<String> names) {
+    SortedMap<String, NodeView> nodes = new TreeMap<>(base.nodes());
+    SortedMap<String, List<JobFacts>> jobs = new TreeMap<>(base.jobs());
+    for (String name : names) {
+      nodes.put(name, Objects.requireNonNull(changed.nodes().get(name)));
+      jobs.replace(name, changed.jobsOn(name));
     }
+    return base.toBuilder().nodes(nodes).jobs(jobs).build();
   }
 
   /// Prepares the snapshot for the next round.
   @Setup(Level.Invocation)
   public void look() {
+    FleetSnapshot next = alternating.get(++round % 2);
     seen =
-        switch (change) {
-          case NONE -> fleet.again(seen);
-          case ONE -> fleet.withOneNodeChanged(seen, ++state);
-          case ALL -> fleet.snapshot(++state);
-        };
+        next.toBuilder()
+            .nodes(new TreeMap<>(next.nodes()))
+            .jobs(new TreeMap<>(next.jobs()))
+            .nodeWrights(nodeWrights)
+            .build();
   }
 
   @Benchmark
@@ -98,9 +121,10 @@ public class PlanningRound {
   /// Stores the statuses that the round produced.
   @TearDown(Level.Invocation)
   public void store() {
-    for (int k = 0; k < decisions.size(); k++) {
-      if (!decisions.get(k).quiet()) {
-        fleet.store(k, decisions.get(k).status());
+    for (Decision decision : decisions) {
+      if (!decision.quiet()) {
+        nodeWrights.computeIfPresent(
+            decision.nodeWright(), (_, view) -> view.toBuilder().status(decision.status()).build());
       }
     }
   }
