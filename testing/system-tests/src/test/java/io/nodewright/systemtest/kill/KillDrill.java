@@ -189,11 +189,12 @@ final class KillDrill implements AutoCloseable {
     return working;
   }
 
-  /// Restarts the killed operator. Deletes its lease first, so that the test need not wait for it
-  /// to expire.
+  /// Restarts the killed operator. Deletes its lease and resets its back-offs first, so that the
+  /// test need not wait for them to expire.
   private void restartOperator() throws IOException {
     proxy.awaitWrites();
     client().leases().inNamespace(OPERATOR_NAMESPACE).withName(LEASE).delete();
+    JobBackOffs.reset(client());
     kills.beforeRestart();
     working = false;
     operator.restart();

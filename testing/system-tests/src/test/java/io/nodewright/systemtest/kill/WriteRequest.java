@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -15,6 +16,10 @@ record WriteRequest(String method, String path, String body) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
+  /// The operator counts a retry before it creates the Job. If each count made a new write, it
+  /// would always be killed before it got that far.
+  private static final Pattern RETRIES = Pattern.compile(",?\"retries\":\\{.*?}}");
+
   /// Whether the write is incidental to the rollout: a lease update, an event or an access review.
   boolean incidental() {
     return path.contains("/leases")
@@ -23,7 +28,7 @@ record WriteRequest(String method, String path, String body) {
   }
 
   /// A key that is equal when a restarted operator sends the same write again. Omits timestamps,
-  /// UIDs, resourceVersions and transient status fields.
+  /// UIDs, resourceVersions, Job retries and transient status fields.
   String identity() {
     if (method.equals("DELETE")) {
       return method + " " + path;
@@ -32,11 +37,8 @@ record WriteRequest(String method, String path, String body) {
     if (method.equals("POST")) {
       return method + " " + path + "/" + sent.at("/metadata/name").asString();
     }
-    return method
-        + " "
-        + path
-        + " "
-        + maskVolatileValues(sent.isArray() ? changes(sent) : sent.toString());
+    String content = maskVolatileValues(sent.isArray() ? changes(sent) : sent.toString());
+    return method + " " + path + " " + RETRIES.matcher(content).replaceAll("");
   }
 
   /// The operations of a JSON Patch, without its `test` preconditions.
@@ -65,10 +67,11 @@ record WriteRequest(String method, String path, String body) {
     return fields.toString();
   }
 
-  /// Masks UIDs, times, durations and resourceVersions.
+  /// Masks UIDs, times, durations and resourceVersions, also in JSON that is nested in strings.
   static String maskVolatileValues(String text) {
-    return text.replaceAll(",\\\\?\"(seconds|drain|stages|interrupt)\\\\?\":\\d+", "")
-        .replaceAll("interruptID\\\\\":\\\\\"[^\\\\]+", "interruptID")
+    return text.replaceAll("\\\\+\"", "\"")
+        .replaceAll(",\"(seconds|drain|stages|interrupt)\":\\d+", "")
+        .replaceAll("interruptID\":\"[^\"]+", "interruptID")
         .replaceAll("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UID")
         .replaceAll("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z", "TIME")
         .replaceAll("resourceVersion\":\"\\d+", "resourceVersion\":\"V");
