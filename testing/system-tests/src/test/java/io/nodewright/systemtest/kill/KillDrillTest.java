@@ -99,7 +99,7 @@ class KillDrillTest {
         new Step(new Rerun("tool"), INSTALLED));
   }
 
-  /// Runs one scenario with kills only once, which is short enough for CI.
+  /// Runs one scenario with kills only once, for `./nodewright kills --short`.
   @Test
   void aRerunEndsTheSameAfterOneRound() throws IOException, InterruptedException {
     String wanted = drill.runWithoutKills(rerun());

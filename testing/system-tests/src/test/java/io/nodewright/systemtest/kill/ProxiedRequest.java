@@ -1,6 +1,7 @@
 package io.nodewright.systemtest.kill;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,7 +31,7 @@ final class ProxiedRequest {
 
   /// Reads the first request of a connection.
   ///
-  /// @throws IOException if the connection closes without one
+  /// @throws IOException if the connection closes without a complete one
   static ProxiedRequest read(InputStream from) throws IOException {
     List<String> lines = new ArrayList<>();
     for (String line = line(from); !line.isEmpty(); line = line(from)) {
@@ -50,12 +51,12 @@ final class ProxiedRequest {
         throw new IllegalStateException("chunked requests are not supported: " + start);
       }
     }
+    // A kill can cut the body short, and the API server would wait a minute for the rest.
+    byte[] body = new byte[length];
+    new DataInputStream(from).readFully(body);
     int first = start.indexOf(' ');
     return new ProxiedRequest(
-        start.substring(0, first),
-        start.substring(first + 1, start.lastIndexOf(' ')),
-        lines,
-        from.readNBytes(length));
+        start.substring(0, first), start.substring(first + 1, start.lastIndexOf(' ')), lines, body);
   }
 
   String method() {
