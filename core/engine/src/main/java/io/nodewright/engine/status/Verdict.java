@@ -229,7 +229,7 @@ public record Verdict(
     /// operator's log.
     OVERDUE("Overdue", Severity.BLOCKED, Category.PROGRESS),
     /// A Job keeps being rejected or deleted, and is created less often. Find the controller that
-    /// does so.
+    /// does so, or why the operator keeps restarting.
     JOB_BACK_OFF("JobBackOff", Severity.BLOCKED, Category.STAGE),
     /// The `drainDelay` of a MaintenancePolicy has not passed.
     DRAIN_DELAY("DrainDelay", Severity.ROUTINE, Category.DRAIN),

@@ -61,6 +61,6 @@ public record RetriedJob(JobKey key, JobRetry retry) {
             Verdict.Reason.JOB_BACK_OFF,
             "the Job of %s keeps disappearing, or cannot be created".formatted(what),
             new Since.At(retry.since()),
-            "check the operator's log for failed requests, and whether another controller deletes its Jobs or shortens their TTL");
+            "check whether the operator keeps restarting or logs failed requests, and whether another controller deletes its Jobs or shortens their TTL");
   }
 }
