@@ -42,6 +42,32 @@ class OnFailureTest extends RevisionFixture {
     fail("n2").runToCompletion();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDeletedNodeAndAFailedBatchAddUpToTheThreshold(boolean deletedFirst) {
+    upgradeUnderPolicy(2, 100);
+    if (deletedFirst) {
+      fleet.deleteNode("n1").settle();
+      fail("n2");
+    } else {
+      fail("n1").deleteNode("n2");
+    }
+    fleet.runToCompletion();
+
+    assertEquals(List.of(), ran("n3"));
+    assertFalse(message("RolledBack").isEmpty());
+  }
+
+  @Test
+  void aNodeThatFailsAndIsThenDeletedCountsOnce() {
+    upgradeUnderPolicy(2, 100);
+
+    fail("n1").deleteNode("n1").runToCompletion();
+
+    assertEquals("", message("RolledBack"));
+    assertEquals(List.of("n2", "n3", "n4"), reached());
+  }
+
   @Test
   void stopAdmitsNoFurtherNodeUntilTheFailedOneCompletes() {
     install(stopping("1.0.0"));

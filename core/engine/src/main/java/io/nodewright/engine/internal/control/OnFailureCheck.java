@@ -15,6 +15,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.Strategy;
@@ -43,7 +44,7 @@ public final class OnFailureCheck implements AdmissionCheck {
   public OnFailureCheck(Scope scope, SortedMap<String, CompartmentStatus> compartments) {
     this.scope = scope;
     if (scope.context().stopsOnFailure()) {
-      collect(compartments.values().stream().anyMatch(each -> each.batch().shouldStop()));
+      collect(compartments.values().stream().map(CompartmentStatus::batch).toList());
     }
     this.result =
         failures.isEmpty()
@@ -58,7 +59,8 @@ public final class OnFailureCheck implements AdmissionCheck {
                 EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON));
   }
 
-  private void collect(boolean thresholdReached) {
+  private void collect(List<BatchState> batches) {
+    boolean thresholdReached = batches.stream().anyMatch(BatchState::shouldStop);
     ReconcileContext context = scope.context();
     Predicate<String> tolerated =
         thresholdReached || !context.view().stoppedCompartments().isEmpty()
@@ -93,8 +95,20 @@ public final class OnFailureCheck implements AdmissionCheck {
             .filter(NodeAttempt::failed)
             .map(each -> NodeFailure.deleted(each.node()))
             .toList();
-    (thresholdReached || lost.size() >= lowestThreshold() ? failures : belowThreshold).addAll(lost);
+    if (!lost.isEmpty()) {
+      boolean stops = thresholdReached || lost.size() + failedBatches(batches) >= lowestThreshold();
+      (stops ? failures : belowThreshold).addAll(lost);
+    }
     failures.addAll(retried);
+  }
+
+  /// The longest streak of failed batches, capped at the failed nodes that still exist, so that a
+  /// node that failed and was then deleted counts once.
+  private long failedBatches(List<BatchState> batches) {
+    return scope.nodes().values().stream()
+        .filter(node -> retrying(node) || NodeFailure.due(node).findAny().isPresent())
+        .limit(batches.stream().mapToInt(BatchState::consecutiveFailures).reduce(0, Math::max))
+        .count();
   }
 
   /// A node that does not return from an interrupt fails that Job, which its batch then counts.
