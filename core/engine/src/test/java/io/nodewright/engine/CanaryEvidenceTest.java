@@ -16,6 +16,7 @@ import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -42,6 +43,18 @@ class CanaryEvidenceTest extends RevisionFixture {
     return fleet
         .health("p", new HealthFacts("", new TreeMap<>(Map.of(node, "gpu: false"))))
         .settle();
+  }
+
+  @Test
+  void theWatchThatShowsANodeToBeNewStaysOpen() {
+    fleet.relabel("n1", "pool", "a").relabel("n2", "pool", "a");
+    install(spec(live("a")).pauseAt("2").selecting("pool", "a"));
+    fleet.taint("n3", Fixtures.settings().runtimeRequiredTaint()).relabel("n3", "pool", "a");
+
+    for (boolean listed : List.of(false, true)) {
+      fleet.pods().seen("n3", listed);
+      assertEquals(Set.of("n3"), fleet.reconcile("nw").podsWanted(), "listed: " + listed);
+    }
   }
 
   @Test

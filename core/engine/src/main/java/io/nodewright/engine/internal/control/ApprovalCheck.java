@@ -15,31 +15,45 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.maintenance.OrderingDeadlockBreaker;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Enforces `spec.rollout.pauseAt`: limits how many nodes may begin a revision until a user
 /// approves the next step.
 public final class ApprovalCheck implements AdmissionCheck {
-  /// Limits the pod watches that [#request] asks for, because each takes a connection.
-  private static final int MAX_POD_WATCHES = 64;
-
-  private final Scope scope;
   private final Predicate<NodeContext> limited;
   private final SortedSet<String> nextCanaries = new TreeSet<>();
   private final int free;
   private final Held hold;
 
-  /// Creates the checks for the next `pauseAt` step; none if no step is left to approve.
+  /// Creates the checks for the next `pauseAt` step.
   ///
   /// @param earlier the checks that take precedence; a node that they skip is not made a canary
   public static List<AdmissionCheck> of(Scope scope, List<AdmissionCheck> earlier) {
+    if (scope.context().view().spec().rollout().pauseAt().isEmpty()) {
+      return List.of();
+    }
+    List<ApprovalCheck> steps = ofSteps(scope, earlier);
+    List<AdmissionCheck> checks = new ArrayList<>(steps);
+    checks.add(
+        new NewNodePodWatches(
+            scope, node -> steps.stream().anyMatch(step -> step.limited.test(node))));
+    return checks;
+  }
+
+  private static List<ApprovalCheck> ofSteps(Scope scope, List<AdmissionCheck> earlier) {
     CanaryProgress progress = CanaryProgress.of(scope).orElse(null);
     if (progress == null) {
       return List.of();
@@ -47,7 +61,7 @@ public final class ApprovalCheck implements AdmissionCheck {
     // Only one approval can be pending at a time. So if canaries drift, their repairs beyond the
     // first step wait for the revision's approval and report the same hold.
     Held hold = hold(scope, progress);
-    List<AdmissionCheck> checks = new ArrayList<>();
+    List<ApprovalCheck> checks = new ArrayList<>();
     checks.add(new ApprovalCheck(scope, progress, progress::limits, hold, earlier));
     boolean complete = scope.context().revision().complete();
     progress
@@ -71,20 +85,43 @@ public final class ApprovalCheck implements AdmissionCheck {
       Predicate<NodeContext> limited,
       Held hold,
       List<AdmissionCheck> earlier) {
-    this.scope = scope;
     this.limited = limited;
     int places = Math.max(0, progress.limit() - progress.canaries());
+    Set<String> awaited = places == 0 ? Set.of() : awaited(scope);
     // Pick the batch members that become canaries. A batch that was formed for an earlier revision
     // can have more members than the step allows.
     scope.nodes().values().stream()
-        .filter(node -> node.member() && !passes(node) && mayStart(node, earlier))
+        .filter(node -> node.member() || awaited.contains(node.name()))
+        .filter(node -> !passes(node) && mayStart(node, earlier))
         .sorted(
-            Comparator.comparing((NodeContext node) -> !node.busy())
+            Comparator.comparing((NodeContext node) -> !(node.member() && node.busy()))
+                .thenComparing(node -> !node.record().cordons())
+                .thenComparing(node -> !awaited.contains(node.name()))
                 .thenComparing(node -> !RolloutNodes.of(node).disruption().holdsSlot()))
         .limit(places)
         .forEach(node -> nextCanaries.add(node.name()));
     this.free = places - nextCanaries.size();
     this.hold = hold.with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
+  }
+
+  /// The nodes that must be canaries, because they hold slots that other canaries would wait for.
+  private static Set<String> awaited(Scope scope) {
+    List<NodeContext> nodes =
+        scope.nodes().values().stream().filter(OrderingDeadlockBreaker::awaitedHere).toList();
+    if (nodes.isEmpty()) {
+      return Set.of();
+    }
+    ByName<String> compartmentOf = Batches.compartmentOfEachNode(scope);
+    Set<String> open =
+        Batches.compartments(scope.context(), scope.nodes().size()).byName().values().stream()
+            .filter(spec -> !spec.budget().equals(new Budget.Count(0)))
+            .map(CompartmentSpec::name)
+            .filter(name -> !scope.context().view().stoppedCompartments().containsKey(name))
+            .collect(Collectors.toSet());
+    return nodes.stream()
+        .map(NodeContext::name)
+        .filter(name -> open.contains(compartmentOf.get(name)))
+        .collect(Collectors.toSet());
   }
 
   private static Held hold(Scope scope, CanaryProgress progress) {
@@ -141,26 +178,12 @@ public final class ApprovalCheck implements AdmissionCheck {
 
   @Override
   public Admission check(NodeContext node) {
-    boolean placed = node.member() ? nextCanaries.contains(node.name()) : free > 0;
+    boolean placed = nextCanaries.contains(node.name()) || (!node.member() && free > 0);
     return placed || passes(node) ? Admission.OPEN : hold;
   }
 
   @Override
   public int maxJoining() {
     return free > 0 ? free : Integer.MAX_VALUE; // without places, only exempt nodes are eligible
-  }
-
-  /// Requests pod watches for nodes that may be new. A new node without workloads needs no
-  /// approval.
-  @Override
-  public void request(Batches batches, SlotAndPodWatchRequests requests) {
-    scope.nodes().values().stream()
-        .filter(node -> PolicyExemption.candidate(node) && limited.test(node) && !node.ignored())
-        .sorted(
-            Comparator.comparing((NodeContext node) -> !node.member())
-                .thenComparing(node -> !node.entries().isEmpty()))
-        .limit(MAX_POD_WATCHES)
-        .map(NodeContext::name)
-        .forEach(requests.pods()::add);
   }
 }

@@ -146,7 +146,10 @@ public final class NodeAttempts {
             : runs.size() == 1 && runs.getFirst().running();
     return firstInstall
         && (revision.complete() || revision.state().completed() > 0)
-        && (node.node().times().created().isAfter(revision.state().started())
-            || PolicyExemption.applies(node));
+        && (newerThanRevision(node) || PolicyExemption.applies(node));
+  }
+
+  static boolean newerThanRevision(NodeContext node) {
+    return node.node().times().created().isAfter(node.context().revision().state().started());
   }
 }

@@ -35,6 +35,18 @@ public final class OrderingDeadlockBreaker {
         && ((usesBudget(node) && earlierFinishedHere(node)) || onlyApprovalsRemain(node));
   }
 
+  /// Whether a later NodeWright keeps the node's slot until this one has run there. The node must
+  /// then not wait for other nodes, which may need that slot.
+  public static boolean awaitedHere(NodeContext node) {
+    ReconcileContext context = node.context();
+    return node.node().unschedulable()
+        && usesBudget(node)
+        && context.snapshot().nodeWrights().values().stream()
+            .filter(other -> context.view().precedes(other) && !other.paused() && !other.disabled())
+            .map(other -> new NodeContext(context.of(other), node.node()))
+            .anyMatch(DisruptiveWork::needsCordon);
+  }
+
   /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
   /// does so even without a slot.
   private static boolean usesBudget(NodeContext node) {

@@ -61,7 +61,9 @@ public final class PostponedDrainCheck implements AdmissionCheck {
   private void postpone(List<NodeContext> nodes) {
     Instant first = Collections.min(nodes.stream().map(PostponedDrainCheck::suspended).toList());
     for (NodeContext node : nodes) {
-      if (suspended(node).isAfter(first) && !node.health().unhealthy()) {
+      if (suspended(node).isAfter(first)
+          && !node.health().unhealthy()
+          && !OrderingDeadlockBreaker.awaitedHere(node)) {
         holds.put(
             node.name(),
             new Held(
