@@ -26,6 +26,16 @@ class RecordonTest extends MaintenancePolicyFixture {
   }
 
   @Test
+  void aNodeThatFailsUnderSomeoneElsesCordonKeepsItsSlot() {
+    fleet.cordon("n1", true).nodeWright(oneByOne()).settle();
+    fleet.failAttempt("n1", "kernel").failJob("n1", "kernel", "BackoffLimitExceeded").settle();
+
+    fleet.cordon("n1", false);
+
+    assertCordoned("n1");
+  }
+
+  @Test
   void theCordonComesBackDuringPostInterrupt() {
     fleet.nodeWright(oneByOne()).settle();
     reachPostInterrupt();

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.admission;
 
+import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
@@ -48,7 +49,9 @@ public final class RolloutNodes {
   }
 
   private static Disruption.Cordon cordon(NodeContext node) {
-    if (node.record().cordons()) {
+    // Work under someone else's cordon gets its own once that one is lifted.
+    if (node.record().cordons()
+        || (DisruptiveWork.needsCordon(node) && DisruptiveWork.begun(node))) {
       return Disruption.Cordon.HELD;
     }
     if (!node.member() || !node.drain().needed()) {
