@@ -42,6 +42,18 @@ class UndoTest extends RevisionFixture {
   }
 
   @Test
+  void anUndoDirectlyAfterARebootResetDoesNotRepeatTheReset() {
+    fleet.settings(Fixtures.reapplying());
+    install(spec(app("1.0.0")));
+    edit(spec(app("2.0.0"))).runNodeToCompletion("n1").reboot("n1").reconcile("nw");
+    assertEquals(Set.of(), fleet.entries("n1", "nw").keySet());
+
+    undo(spec(app("1.0.0"))).runToCompletion();
+
+    assertEquals(REPLACED, ran("n1"));
+  }
+
+  @Test
   void onlyTouchedNodesReturnWithOneRebootAndTheFailedOneFirst() {
     failOnSecondNode();
     assertEquals(List.of("n2"), undo(spec(app("1.0.0"))).cordoned());

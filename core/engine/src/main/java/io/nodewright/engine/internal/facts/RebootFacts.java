@@ -31,7 +31,14 @@ public final class RebootFacts {
 
   /// Whether nothing is left to do about a reboot, so that the new boot ID may be recorded.
   public boolean handled() {
-    return !unhandled() || node.context().view().deleting() || (!uninstalling() && done());
+    return !unhandled()
+        || node.context().view().deleting()
+        || ((!uninstalling() || cleared()) && done());
+  }
+
+  /// Whether the reset has run. A rollback's uninstall that is due since then must not repeat it.
+  private boolean cleared() {
+    return node.rollout().orderKept() && node.record().stateText().equals(NodeRecord.ABSENT);
   }
 
   private boolean unhandled() {
