@@ -14,6 +14,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +58,22 @@ class JobBackOffTest extends InspectionFixture {
             reject(job, "OutOfpods");
           }
         });
+  }
+
+  @Test
+  void aRejectionThatCannotBeRetriedBecomesOverdue() {
+    reject(fleet.nodeWright(spec(live())).settle().jobs().getFirst(), "UnexpectedAdmissionError");
+
+    for (int minute = 0; minute < 12; minute++) {
+      fleet.killAfter(0).reconcile("nw");
+      fleet.wait(Duration.ofMinutes(1));
+    }
+
+    assertEquals(
+        List.of(Verdict.Reason.OVERDUE),
+        fleet.killAfter(0).reconcile("nw").status().waits().stream()
+            .map(wait -> wait.first().reason())
+            .toList());
   }
 
   @Test

@@ -37,6 +37,8 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   private static final Set<Reason> FOR_JOBS =
       EnumSet.of(Reason.PREFLIGHT, Reason.INSPECTING, Reason.WAITS_FOR_INTERRUPT);
 
+  private static final Set<Reason> RETRIED = EnumSet.of(Reason.POD_REJECTED, Reason.JOB_BACK_OFF);
+
   private static final String CHECK_LOG = "check the operator's log for failed API requests";
   private static final String CHECK_JOB = "check the finalizers of the Job and of its pods";
 
@@ -64,6 +66,12 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   boolean applies() {
     return waits.stream().noneMatch(this::explains)
         && node.jobs().stream().noneMatch(IdleCause::runsPod);
+  }
+
+  /// Whether only a rejection explains the wait. It is reported for a limited time after each try.
+  boolean onlyRejected() {
+    List<Verdict> others = waits.stream().filter(wait -> !RETRIED.contains(wait.reason())).toList();
+    return others.size() < waits.size() && new IdleCause(node, others, writes).applies();
   }
 
   /// A lifted cordon is no cause for work that does not wait for a cordon.

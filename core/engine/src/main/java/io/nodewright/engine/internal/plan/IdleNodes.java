@@ -173,6 +173,11 @@ public final class IdleNodes {
   }
 
   private Optional<Verdict> observe(IdleCause idle) {
+    if (idle.onlyRejected()) {
+      // Keep timing, or the node would have no published wait for ten minutes after that one ends.
+      Timer timer = timer(idle.cause(), idle.progress(), true);
+      timers.put(KEY + idle.node().name(), Timer.start(timer.since(), timer.state(), "").text());
+    }
     // A busy node's wait reasons may be unknown, which is no sign of progress.
     return idle.applies()
         ? time(idle.cause(), idle.progress(), idle.node().busy() && idle.waits().isEmpty())
