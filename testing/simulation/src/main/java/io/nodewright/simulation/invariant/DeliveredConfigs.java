@@ -21,6 +21,7 @@ final class DeliveredConfigs {
 
   private final Map<String, ConfigMapView> configMaps = new HashMap<>();
   private final Map<String, Instant> lastDelivery = new HashMap<>();
+  private final Map<String, Boolean> byHand = new HashMap<>();
 
   /// Returns the ConfigMap, if the change delivers other data than it last had.
   Optional<ConfigMapView> changed(Change<?> change) {
@@ -34,7 +35,13 @@ final class DeliveredConfigs {
       return Optional.empty();
     }
     lastDelivery.put(now.nodeWright(), change.at());
+    byHand.put(key(now.nodeWright(), now.ref()), !CheckContext.byOperator(change));
     return Optional.of(now);
+  }
+
+  /// Whether someone other than the operator wrote the ConfigMap's current data.
+  boolean editedByHand(String nodeWright, PackageRef ref) {
+    return byHand.getOrDefault(key(nodeWright, ref), false);
   }
 
   /// Whether the operator must have seen the data that the NodeWright's ConfigMaps have now.

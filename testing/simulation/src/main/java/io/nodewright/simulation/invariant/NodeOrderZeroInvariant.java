@@ -138,7 +138,7 @@ final class NodeOrderZeroInvariant implements Invariant {
     NodeWrightView view = context.state().nodeWrights().get(key.nodeWright());
     PackageSpec spec =
         view == null ? null : delivered.of(view).spec().packages().get(key.ref().name());
-    if (spec != null) {
+    if (spec != null && !delivered.editedByHand(key.nodeWright(), spec.ref())) {
       rollouts.ranWith(spec.configMap());
     }
     boolean installs = context.state().installs(key);

@@ -11,6 +11,7 @@ import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.server.Change;
 import java.util.HashSet;
@@ -63,6 +64,7 @@ final class PreflightInvariant implements Invariant {
     context
         .cordonedFor(change)
         .filter(view -> view.spec().rollout().preflight() && knewSpec(context, view))
+        .filter(view -> !(change.before() instanceof Node before && underWay(before, view)))
         .ifPresent(view -> cordoned(context, view, change.name(), findings));
     if (change.after() instanceof Job stored) {
       context.createdJob(change).ifPresent(job -> created(context, job.key(), stored, findings));
@@ -73,6 +75,12 @@ final class PreflightInvariant implements Invariant {
           .filter(job -> !job.key().inspects() && job.phase() instanceof JobPhase.Failed)
           .ifPresent(job -> failed.add(PackageOnNode.of(job.key())));
     }
+  }
+
+  /// Whether disruptive work has begun, so that a cordon only replaces one that someone has lifted.
+  private static boolean underWay(Node node, NodeWrightView view) {
+    RolloutRecord rollout = ClusterState.rollout(node, view.name());
+    return rollout.disrupting() && !rollout.drain().cordon().takenBack();
   }
 
   private boolean endsOrAddsWork(ClusterState state, Change<?> change, Cordon cordon) {
