@@ -1,5 +1,6 @@
 package io.nodewright.systemtest.kill;
 
+import java.util.regex.Pattern;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -27,6 +28,8 @@ final class EndState {
 
   private static final String PREFIX = Keys.GROUP + "/";
 
+  private static final Pattern ORDER = Pattern.compile("(\"tool\":\\{[^}]*\"number\":)\\d+");
+
   private final Sandbox sandbox;
   private final KubernetesClient client;
   private final SortedSet<String> lines = new TreeSet<>();
@@ -51,7 +54,7 @@ final class EndState {
   private void node(String name) {
     Node node = client.nodes().withName(name).get();
     ours(node.getMetadata().getAnnotations())
-        .forEach((key, value) -> lines.add("node " + name + " annotation " + key + " " + value));
+        .forEach((key, value) -> lines.add("node " + name + " annotation " + key + " " + withoutOrders(value)));
     ours(node.getMetadata().getLabels())
         .forEach((key, value) -> lines.add("node " + name + " label " + key + " " + value));
     node.getStatus().getConditions().stream()
@@ -68,6 +71,13 @@ final class EndState {
     lines.add(
         "node %s unschedulable %s taints %s"
             .formatted(name, node.getSpec().getUnschedulable(), node.getSpec().getTaints()));
+  }
+
+  /// Lists the numbers of `tool` apart from their nodes. Either node may be the first to finish
+  /// `base`, which it depends on.
+  private String withoutOrders(String annotation) {
+    ORDER.matcher(annotation).results().forEach(order -> lines.add("order " + order.group()));
+    return ORDER.matcher(annotation).replaceAll("$1N");
   }
 
   private void host(String name) throws IOException {
