@@ -15,7 +15,6 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.maintenance.OrderingDeadlockBreaker;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -107,7 +106,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   /// The nodes that must be canaries, because they hold slots that other canaries would wait for.
   private static Set<String> awaited(Scope scope) {
     List<NodeContext> nodes =
-        scope.nodes().values().stream().filter(OrderingDeadlockBreaker::awaitedHere).toList();
+        scope.nodes().values().stream().filter(DisruptiveWork::awaitedHere).toList();
     if (nodes.isEmpty()) {
       return Set.of();
     }

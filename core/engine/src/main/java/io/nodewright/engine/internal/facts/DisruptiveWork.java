@@ -55,6 +55,28 @@ public final class DisruptiveWork {
     return node.record().cordons() || (node.rollout().disrupting() && node.member());
   }
 
+  /// Whether a later NodeWright keeps the node's slot until this one has run there. The node must
+  /// then not wait for other nodes, which may need that slot.
+  public static boolean awaitedHere(NodeContext node) {
+    ReconcileContext context = node.context();
+    return node.node().unschedulable()
+        && usesPolicyBudget(node)
+        && context.snapshot().nodeWrights().values().stream()
+            .filter(other -> context.view().precedes(other) && !other.paused() && !other.disabled())
+            .map(other -> new NodeContext(context.of(other), node.node()))
+            .anyMatch(DisruptiveWork::needsCordon);
+  }
+
+  /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
+  /// does so even without a slot.
+  public static boolean usesPolicyBudget(NodeContext node) {
+    return node.context().snapshot().maintenancePolicies().values().stream()
+        .anyMatch(
+            policy ->
+                policy.status().slots().containsKey(node.name())
+                    || policy.spec().nodeSelector().matches(node.node().labels()));
+  }
+
   private static boolean disrupts(NodeContext node, JobFacts job) {
     PackageSpec spec = node.packages().get(job.key().ref().name());
     PackageRecord entry = node.entries().get(job.key().ref());

@@ -21,7 +21,9 @@ public final class OrderingDeadlockBreaker {
   /// Whether work on the node may continue without waiting for the earlier NodeWright. This applies
   /// to work that has begun, and to work that may fix a failed health check.
   public static boolean passes(NodeContext node) {
-    boolean begun = node.health().unhealthy() || (usesBudget(node) && MaintenanceCheck.begun(node));
+    boolean begun =
+        node.health().unhealthy()
+            || (DisruptiveWork.usesPolicyBudget(node) && MaintenanceCheck.begun(node));
     boolean urgent =
         DisruptiveWork.begun(node)
             || (node.context().restoring() && !node.settled() && !node.entries().isEmpty());
@@ -32,29 +34,8 @@ public final class OrderingDeadlockBreaker {
   public static boolean releases(NodeContext node) {
     return node.record().cordons()
         && !MaintenanceCheck.begun(node)
-        && ((usesBudget(node) && earlierFinishedHere(node)) || onlyApprovalsRemain(node));
-  }
-
-  /// Whether a later NodeWright keeps the node's slot until this one has run there. The node must
-  /// then not wait for other nodes, which may need that slot.
-  public static boolean awaitedHere(NodeContext node) {
-    ReconcileContext context = node.context();
-    return node.node().unschedulable()
-        && usesBudget(node)
-        && context.snapshot().nodeWrights().values().stream()
-            .filter(other -> context.view().precedes(other) && !other.paused() && !other.disabled())
-            .map(other -> new NodeContext(context.of(other), node.node()))
-            .anyMatch(DisruptiveWork::needsCordon);
-  }
-
-  /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
-  /// does so even without a slot.
-  private static boolean usesBudget(NodeContext node) {
-    return node.context().snapshot().maintenancePolicies().values().stream()
-        .anyMatch(
-            policy ->
-                policy.status().slots().containsKey(node.name())
-                    || policy.spec().nodeSelector().matches(node.node().labels()));
+        && ((DisruptiveWork.usesPolicyBudget(node) && earlierFinishedHere(node))
+            || onlyApprovalsRemain(node));
   }
 
   private static boolean earlierFinishedHere(NodeContext node) {

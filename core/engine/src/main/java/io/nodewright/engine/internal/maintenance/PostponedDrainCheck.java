@@ -63,7 +63,7 @@ public final class PostponedDrainCheck implements AdmissionCheck {
     for (NodeContext node : nodes) {
       if (suspended(node).isAfter(first)
           && !node.health().unhealthy()
-          && !OrderingDeadlockBreaker.awaitedHere(node)) {
+          && !DisruptiveWork.awaitedHere(node)) {
         holds.put(
             node.name(),
             new Held(
