@@ -17,7 +17,10 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - slow
+          # The longest classes have their own jobs, to stay within a job's six hours.
+          - slow '-Dtest=*Test,!*KillTest,!KillDrillTest,!SeedsTest,!RollbackScenariosTest'
+          - slow SeedsTest
+          - slow RollbackScenariosTest
           - matrix
           - kills
           - simulate --seeds 3000

@@ -46,4 +46,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- These tests compute for long enough to repay C2. -->
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>groups</name>
+          <value>slow</value>
+        </property>
+      </activation>
+      <properties>
+        <test.jit.level>4</test.jit.level>
+      </properties>
+    </profile>
+  </profiles>
 </project>

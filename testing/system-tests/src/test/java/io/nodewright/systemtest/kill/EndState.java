@@ -1,6 +1,5 @@
 package io.nodewright.systemtest.kill;
 
-import java.util.regex.Pattern;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// Describes the result of a run as comparable text: node state and labels, the steps that ran on
 /// each host, Jobs, ConfigMaps and the NodeWright. Omits timestamps, UIDs, resourceVersions and
@@ -54,7 +54,9 @@ final class EndState {
   private void node(String name) {
     Node node = client.nodes().withName(name).get();
     ours(node.getMetadata().getAnnotations())
-        .forEach((key, value) -> lines.add("node " + name + " annotation " + key + " " + withoutOrders(value)));
+        .forEach(
+            (key, value) ->
+                lines.add("node " + name + " annotation " + key + " " + withoutOrders(value)));
     ours(node.getMetadata().getLabels())
         .forEach((key, value) -> lines.add("node " + name + " label " + key + " " + value));
     node.getStatus().getConditions().stream()
