@@ -54,6 +54,23 @@ class UndoTest extends RevisionFixture {
   }
 
   @Test
+  void aUsersResetIsNotTakenForTheResetAfterAReboot() {
+    fleet.settings(Fixtures.reapplying());
+    install(spec(app("1.0.0")).runtimeRequired().autoTainting());
+    edit(spec(app("2.0.0")).runtimeRequired().autoTainting()).runNodeToCompletion("n1");
+    fleet.jobs().stream()
+        .filter(job -> !job.unfinished())
+        .forEach(job -> fleet.deleteJob(job.name()));
+    var kept = fleet.view("n1").record("nw").rollout().value().withOrderKept(true);
+    fleet.reset("n1", "nw").patch("n1", "nw", new NodeEdit.PutRolloutRecord(kept)).reboot("n1");
+
+    undo(spec(app("1.0.0")).runtimeRequired().autoTainting()).runToCompletion();
+
+    assertEquals(1, fleet.allActions().stream().filter(Action.TaintNode.class::isInstance).count());
+    assertEquals("4/4", fleet.published("nw").completeNodes());
+  }
+
+  @Test
   void onlyTouchedNodesReturnWithOneRebootAndTheFailedOneFirst() {
     failOnSecondNode();
     assertEquals(List.of("n2"), undo(spec(app("1.0.0"))).cordoned());

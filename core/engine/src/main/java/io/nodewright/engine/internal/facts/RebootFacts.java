@@ -38,7 +38,15 @@ public final class RebootFacts {
 
   /// Whether the reset has run. A rollback's uninstall that is due since then must not repeat it.
   private boolean cleared() {
-    return node.rollout().orderKept() && node.record().stateText().equals(NodeRecord.ABSENT);
+    var spec = node.context().view().spec();
+    // A user's reset leaves the same records, but adds no taint.
+    boolean lacksTaint =
+        spec.runtimeRequired()
+            && spec.autoTaintNewNodes()
+            && !(node.taintStep() instanceof TaintStep.Keep);
+    return node.rollout().orderKept()
+        && node.record().stateText().equals(NodeRecord.ABSENT)
+        && !lacksTaint;
   }
 
   private boolean unhandled() {
