@@ -29,10 +29,6 @@ class CanaryEvidenceTest extends RevisionFixture {
 
   private static final Duration SOAK = Duration.ofMinutes(5);
 
-  private static Fixtures.PackageBuilder live(String value) {
-    return aPackage("app", "1.0.0").config("a", value);
-  }
-
   private void editUnderPolicy(Fixtures.NodeWrightBuilder spec) {
     install(spec(live("good")));
     fleet.maintenance(aPolicy("p").nodeCheck("gpu").soak(SOAK).build());

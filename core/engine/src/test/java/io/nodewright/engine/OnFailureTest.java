@@ -58,6 +58,26 @@ class OnFailureTest extends RevisionFixture {
     assertFalse(message("RolledBack").isEmpty());
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 0", "false, 60", "true, 60"})
+  void theyStillAddUpAfterTheStatusIsLost(boolean deletedFirst, int secondsApart) {
+    fleet.policy(policy(2, 100));
+    install(spec(live("old")).budget(new Budget.Unset()).policy("policy"));
+    edit(spec(live("new")).onFailure(OnFailure.STOP).budget(new Budget.Unset()).policy("policy"));
+    fleet.wait(Duration.ofSeconds(secondsApart));
+    if (deletedFirst) {
+      fleet.deleteNode("n1").settle();
+      fail("n2");
+    } else {
+      fail("n1").deleteNode("n2");
+    }
+
+    fleet.settle().loseStatus("nw").runToCompletion();
+
+    assertEquals(List.of(), ran("n3"));
+    assertSays("RolloutStopped", "the rollout stopped");
+  }
+
   @Test
   void aNodeThatFailsAndIsThenDeletedCountsOnce() {
     upgradeUnderPolicy(2, 100);

@@ -36,6 +36,17 @@ class RecordonTest extends MaintenancePolicyFixture {
   }
 
   @Test
+  void suchANodeIsNotCordonedAgainOnceItIsDeselected() {
+    fleet.relabel("n1", "pool", "a").relabel("n2", "pool", "a").cordon("n1", true);
+    fleet.nodeWright(oneByOne().selecting("pool", "a")).settle();
+    fleet.failAttempt("n1", "kernel").failJob("n1", "kernel", "BackoffLimitExceeded").settle();
+
+    fleet.relabel("n1", "pool", "b").settle().cordon("n1", false);
+
+    assertCordoned("n2");
+  }
+
+  @Test
   void theCordonComesBackDuringPostInterrupt() {
     fleet.nodeWright(oneByOne()).settle();
     reachPostInterrupt();

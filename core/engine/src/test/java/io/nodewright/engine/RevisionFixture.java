@@ -30,6 +30,10 @@ abstract class RevisionFixture {
     return aPackage("app", version).interrupt(Interrupt.Type.REBOOT).uninstall(true, false);
   }
 
+  static Fixtures.PackageBuilder live(String value) {
+    return aPackage("app", "1.0.0").config("a", value);
+  }
+
   /// A NodeWright that works on one node at a time.
   static Fixtures.NodeWrightBuilder spec(Fixtures.PackageBuilder app) {
     return aNodeWright("nw").budget(new Budget.Count(1)).with(app);

@@ -7,8 +7,15 @@ import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// A later NodeWright has the only slot, and waits on that node for an edit of an earlier one.
@@ -50,5 +57,25 @@ class SlotOfLaterNodeWrightTest extends RevisionFixture {
     assertEquals(List.of(), fleet.cordoned());
     assertEquals(List.of("n2"), reached());
     assertSays("AwaitingApproval", "(healthy: n2)");
+  }
+
+  @Test
+  void aNodeWhoseCompartmentHasNoBudgetTakesNoCanarysPlace() {
+    install(spec(live("old")));
+    startLaterOn("n2");
+    var single = new Strategy.Fixed(1, new Strategy.Thresholds(100, 0, 100));
+    var pool = new LabelSelector(new TreeMap<>(Map.of("pool", "a")), List.of());
+    fleet.policy(
+        new PolicyView(
+            "policy",
+            new CompartmentSpec(
+                CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), single),
+            List.of(new CompartmentSpec("frozen", pool, new Budget.Count(0), single)),
+            true));
+
+    edit(spec(live("new")).pauseAt("1").budget(new Budget.Unset()).policy("policy"))
+        .runToCompletion();
+
+    assertSays("AwaitingApproval", "(healthy: n1)");
   }
 }
