@@ -11,7 +11,6 @@ import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.server.Change;
 import java.util.HashSet;
@@ -37,6 +36,10 @@ final class PreflightInvariant implements Invariant {
   /// The current cordons, except on nodes that were given more work after the cordon.
   private final Set<Cordon> unchanged = new HashSet<>();
 
+  /// The cordons under which a stage has run. If someone lifts one, it comes back without a
+  /// preflight.
+  private final Set<Cordon> underWay = new HashSet<>();
+
   private record PackageOnNode(String nodeWright, PackageRef ref, String node) {
     static PackageOnNode of(JobKey key) {
       return new PackageOnNode(key.nodeWright(), key.ref(), key.node());
@@ -60,11 +63,11 @@ final class PreflightInvariant implements Invariant {
     InspectionReport.of(context.state(), change)
         .filter(report -> report.key().inspection() == Inspection.PREFLIGHT)
         .ifPresent(report -> cleared.add(PackageOnNode.of(report.key())));
+    underWay.removeIf(cordon -> cordon.node().equals(change.name()) && released(change));
     unchanged.removeIf(cordon -> endsOrAddsWork(context.state(), change, cordon));
     context
         .cordonedFor(change)
         .filter(view -> view.spec().rollout().preflight() && knewSpec(context, view))
-        .filter(view -> !(change.before() instanceof Node before && underWay(before, view)))
         .ifPresent(view -> cordoned(context, view, change.name(), findings));
     if (change.after() instanceof Job stored) {
       context.createdJob(change).ifPresent(job -> created(context, job.key(), stored, findings));
@@ -77,10 +80,26 @@ final class PreflightInvariant implements Invariant {
     }
   }
 
-  /// Whether disruptive work has begun, so that a cordon only replaces one that someone has lifted.
-  private static boolean underWay(Node node, NodeWrightView view) {
-    RolloutRecord rollout = ClusterState.rollout(node, view.name());
-    return rollout.disrupting() && !rollout.drain().cordon().takenBack();
+  @Override
+  public void ran(
+      CheckContext context,
+      String node,
+      Host.Milestone what,
+      Host.StageRun run,
+      Findings findings) {
+    Node stored = context.state().nodes().get(node);
+    if (stored != null && UncordonInvariant.cordoned(stored)) {
+      underWay.add(new Cordon(run.nodeWright(), node));
+    }
+  }
+
+  /// Whether the operator has uncordoned the node, or it was deleted.
+  private static boolean released(Change<?> change) {
+    return change.before() instanceof Node before
+        && (!(change.after() instanceof Node after)
+            || (CheckContext.byOperator(change)
+                && UncordonInvariant.cordoned(before)
+                && !UncordonInvariant.cordoned(after)));
   }
 
   private boolean endsOrAddsWork(ClusterState state, Change<?> change, Cordon cordon) {
@@ -119,7 +138,8 @@ final class PreflightInvariant implements Invariant {
 
   private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
     findings.checked(id());
-    unchanged.add(new Cordon(view.name(), node));
+    Cordon cordon = new Cordon(view.name(), node);
+    unchanged.add(cordon);
     for (PackageSpec spec : view.spec().packages().values()) {
       var installation = new Host.PackageInstallKey(view.name(), spec.name());
       boolean lacks =
@@ -131,6 +151,10 @@ final class PreflightInvariant implements Invariant {
           && !view.deleting()
           && !ClusterState.uninstallRequested(view, spec)
           && !cleared.contains(new PackageOnNode(view.name(), spec.ref(), node))) {
+        if (underWay.contains(cordon)) {
+          unchanged.remove(cordon);
+          return;
+        }
         findings.violated(
             id(),
             context.at(),
