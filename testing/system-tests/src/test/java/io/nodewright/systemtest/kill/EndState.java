@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 
 /// Describes the result of a run as comparable text: node state and labels, the steps that ran on
 /// each host, Jobs, ConfigMaps and the NodeWright. Omits timestamps, UIDs, resourceVersions and
@@ -27,8 +27,6 @@ import java.util.regex.Pattern;
 final class EndState {
 
   private static final String PREFIX = Keys.GROUP + "/";
-
-  private static final Pattern ORDER = Pattern.compile("(\"tool\":\\{[^}]*\"number\":)\\d+");
 
   private final Sandbox sandbox;
   private final KubernetesClient client;
@@ -75,11 +73,11 @@ final class EndState {
             .formatted(name, node.getSpec().getUnschedulable(), node.getSpec().getTaints()));
   }
 
-  /// Lists the numbers of `tool` apart from their nodes. Either node may be the first to finish
-  /// `base`, which it depends on.
+  /// Lists the numbers of `tool` apart from their nodes.
   private String withoutOrders(String annotation) {
-    ORDER.matcher(annotation).results().forEach(order -> lines.add("order " + order.group()));
-    return ORDER.matcher(annotation).replaceAll("$1N");
+    Matcher orders = WriteRequest.RACING_ORDER.matcher(annotation);
+    orders.results().forEach(order -> lines.add("order " + order.group()));
+    return orders.replaceAll("$1N");
   }
 
   private void host(String name) throws IOException {

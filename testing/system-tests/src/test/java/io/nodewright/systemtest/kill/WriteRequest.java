@@ -20,6 +20,9 @@ record WriteRequest(String method, String path, String body) {
   /// would always be killed before it got that far.
   private static final Pattern RETRIES = Pattern.compile(",?\"retries\":\\{.*?}}");
 
+  /// The order number for `tool`. Either node may be the first to finish `base`, its dependency.
+  static final Pattern RACING_ORDER = Pattern.compile("(\"tool\":\\{[^}]*\"number\":)\\d+");
+
   /// Whether the write is incidental to the rollout: a lease update, an event or an access review.
   boolean incidental() {
     return path.contains("/leases")
@@ -38,7 +41,8 @@ record WriteRequest(String method, String path, String body) {
       return method + " " + path + "/" + sent.at("/metadata/name").asString();
     }
     String content = maskVolatileValues(sent.isArray() ? changes(sent) : sent.toString());
-    return method + " " + path + " " + RETRIES.matcher(content).replaceAll("");
+    String unordered = RACING_ORDER.matcher(content).replaceAll("$1N");
+    return method + " " + path + " " + RETRIES.matcher(unordered).replaceAll("");
   }
 
   /// The operations of a JSON Patch, without its `test` preconditions.
