@@ -56,6 +56,13 @@ final class RebootRollout extends BlockedRollout {
     for (String resource : RESOURCES.split("---\n", -1)) {
       sandbox.apply(resource);
     }
+    awaitRefusedEviction("training", Instant.EPOCH);
+    // The first release can start on node-1 before it has uncordoned node-0.
+    await(
+        "node-0 is rebooted and uncordoned",
+        () ->
+            journal("node-0").contains("kernel post-interrupt-check")
+                && !cordoned().contains("node-0"));
   }
 
   @Override
