@@ -60,7 +60,7 @@ class OnFailureTest extends RevisionFixture {
 
   @ParameterizedTest
   @CsvSource({"false, 0", "true, 0", "false, 60", "true, 60"})
-  void theyStillAddUpAfterTheStatusIsLost(boolean deletedFirst, int secondsApart) {
+  void failuresAddUpAfterTheStatusIsLost(boolean deletedFirst, int secondsApart) {
     fleet.policy(policy(2, 100));
     install(spec(live("old")).budget(new Budget.Unset()).policy("policy"));
     edit(spec(live("new")).onFailure(OnFailure.STOP).budget(new Budget.Unset()).policy("policy"));

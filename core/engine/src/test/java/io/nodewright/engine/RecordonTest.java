@@ -36,7 +36,7 @@ class RecordonTest extends MaintenancePolicyFixture {
   }
 
   @Test
-  void suchANodeIsNotCordonedAgainOnceItIsDeselected() {
+  void aDeselectedNodeThatFailedUnderSomeoneElsesCordonStaysUncordoned() {
     fleet.relabel("n1", "pool", "a").relabel("n2", "pool", "a").cordon("n1", true);
     fleet.nodeWright(oneByOne().selecting("pool", "a")).settle();
     fleet.failAttempt("n1", "kernel").failJob("n1", "kernel", "BackoffLimitExceeded").settle();
