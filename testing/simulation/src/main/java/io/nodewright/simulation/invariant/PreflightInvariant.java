@@ -1,5 +1,6 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -63,7 +64,7 @@ final class PreflightInvariant implements Invariant {
     InspectionReport.of(context.state(), change)
         .filter(report -> report.key().inspection() == Inspection.PREFLIGHT)
         .ifPresent(report -> cleared.add(PackageOnNode.of(report.key())));
-    underWay.removeIf(cordon -> cordon.node().equals(change.name()) && released(change));
+    underWay.removeIf(cordon -> cordon.node().equals(change.name()) && ends(change, cordon));
     unchanged.removeIf(cordon -> endsOrAddsWork(context.state(), change, cordon));
     context
         .cordonedFor(change)
@@ -93,13 +94,21 @@ final class PreflightInvariant implements Invariant {
     }
   }
 
-  /// Whether the operator has uncordoned the node, or it was deleted.
-  private static boolean released(Change<?> change) {
-    return change.before() instanceof Node before
-        && (!(change.after() instanceof Node after)
-            || (CheckContext.byOperator(change)
-                && UncordonInvariant.cordoned(before)
-                && !UncordonInvariant.cordoned(after)));
+  /// Whether the work under the cordon is over. Under someone else's cordon, only the record shows
+  /// that; it may end the exemption, but never grants one.
+  private static boolean ends(Change<?> change, Cordon cordon) {
+    if (!(change.before() instanceof Node before)) {
+      return false;
+    }
+    if (!(change.after() instanceof Node after)) {
+      return true;
+    }
+    RolloutRecord rollout = ClusterState.rollout(before, cordon.nodeWright());
+    return !rollout.disrupting()
+        || rollout.drain().cordon().takenBack()
+        || (CheckContext.byOperator(change)
+            && UncordonInvariant.cordoned(before)
+            && !UncordonInvariant.cordoned(after));
   }
 
   private boolean endsOrAddsWork(ClusterState state, Change<?> change, Cordon cordon) {

@@ -22,6 +22,20 @@ final class InspectionScenarios {
         .from(17, new Fault.ImageMissing(""));
   }
 
+  /// The first upgrade ends under the user's cordon, so the operator does not uncordon the node.
+  /// The taint delays the second until the operator must have seen the edit.
+  static ScenarioBuilder upgradeAfterAUsersCordon() {
+    return nodes(1)
+        .preflight()
+        .faultsEndAt(240)
+        .at(30, new UserAction.Cordon("n0", true))
+        .at(40, new UserAction.UpgradeWithInterrupt("alpha", "aide", "2.0.0", "service"))
+        .at(180, new UserAction.Cordon("n0", false))
+        .at(190, new UserAction.Taint("n0", true))
+        .at(200, new UserAction.ChangeVersion("alpha", "aide", "3.0.0"))
+        .at(230, new UserAction.Taint("n0", false));
+  }
+
   static ScenarioBuilder hostsNeedDifferentDisruptions() {
     return nodes(3)
         .budget(1)

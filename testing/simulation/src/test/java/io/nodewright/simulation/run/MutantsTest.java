@@ -75,6 +75,7 @@ class MutantsTest {
       HEALTH_CHECKS,             V-health,       LAST_NODE_FAILS_ITS_CHECK,
       CORDON_UNTIL_HEALTHY,      V-health,       CORDONED_NODE_FAILS_ITS_CHECK,
       PREFLIGHT,                 V-preflight,    WRONG_TAG_THEN_REGISTRY_OUTAGE,
+      PREFLIGHT,                 V-preflight,    UPGRADE_AFTER_A_USERS_CORDON,
       PREFLIGHT_RESULT,          V-invalid,      WRONG_TAG_THEN_REGISTRY_OUTAGE,
       PINNED_IMAGES,             V-registry,     WRONG_TAG_THEN_REGISTRY_OUTAGE,
       JOB_BACK_OFF,              V-churn,        JOBS_KEEP_DISAPPEARING,

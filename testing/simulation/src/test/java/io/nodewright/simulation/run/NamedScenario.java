@@ -262,6 +262,7 @@ enum NamedScenario {
   POLICY_STATUS_LOST_DURING_A_SOAK(ChangeScenarios.policyStatusLostDuringASoak()),
   POLICY_STATUS_LOST_WITH_AN_UNHEALTHY_NODE(ChangeScenarios.policyStatusLostWithAnUnhealthyNode()),
   WRONG_TAG_THEN_REGISTRY_OUTAGE(InspectionScenarios.wrongTagThenRegistryOutage()),
+  UPGRADE_AFTER_A_USERS_CORDON(InspectionScenarios.upgradeAfterAUsersCordon()),
   HOSTS_NEED_DIFFERENT_DISRUPTIONS(InspectionScenarios.hostsNeedDifferentDisruptions()),
   ENV_EDITED_BEFORE_THE_SECOND_ANSWER(InspectionScenarios.envEditedBeforeTheSecondAnswer()),
   TWO_HOSTS_DRIFT_UNDER_PAUSE_AT(InspectionScenarios.twoHostsDriftUnderPauseAt()),
