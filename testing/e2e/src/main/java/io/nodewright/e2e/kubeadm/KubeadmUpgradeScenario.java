@@ -108,7 +108,7 @@ public final class KubeadmUpgradeScenario {
 
   /// The new kubelet does not start on the worker, which also runs the operator.
   public String failedKubelet() throws IOException {
-    sample.awaitFailure(WORKERS, "the previous one was restored");
+    sample.awaitRestoredKubelet();
     expectKubelet(worker, from);
     expect(
         "the drained worker's pods",
@@ -125,7 +125,7 @@ public final class KubeadmUpgradeScenario {
 
     worker.run("echo '# repaired' >>/var/lib/kubelet/config.yaml");
     cluster.apply(sample.manifests(to.version()));
-    sample.awaitFailure(WORKERS, "the previous one was restored");
+    sample.awaitRestoredKubelet();
     expect(
         "the user's edit",
         "# repaired",
@@ -152,6 +152,7 @@ public final class KubeadmUpgradeScenario {
         "--nodewright=" + WORKERS,
         "--yes");
     sample.awaitComplete(WORKERS, 1);
+    sample.awaitWebhooks();
     return "refused, and upgraded by a rerun";
   }
 
