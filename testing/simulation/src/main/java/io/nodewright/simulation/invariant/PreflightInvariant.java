@@ -1,6 +1,5 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.engine.snapshot.RolloutRecord;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -12,6 +11,7 @@ import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.server.Change;
 import java.util.HashSet;
