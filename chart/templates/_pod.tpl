@@ -86,9 +86,10 @@ spec:
           path: /readyz
           port: {{ $probes }}
         initialDelaySeconds: 5
-        periodSeconds: 20
+        # A restarted kubelet can take the pod out of the webhooks' Service until the next probe.
+        periodSeconds: 5
         timeoutSeconds: 3
-        failureThreshold: 2
+        failureThreshold: 8
       resources:
         {{- include "nodewright.resources" . | nindent 8 }}
       {{- with $m.containerSecurityContext }}

@@ -186,6 +186,7 @@ class KubectlParityTest {
             "test",
             Duration.ofMinutes(1),
             environment(),
+            _ -> {},
             _ -> {})) {
       assertTrue(api.json("/api/v1/nodes").has("items"));
       write("status", "");

@@ -250,7 +250,8 @@ class LogsTest {
             "test",
             REQUEST_TIMEOUT,
             cluster.environment(),
-            console::detail)) {
+            console::detail,
+            console::warning)) {
       new LogPrinter(api, console, -1)
           .follow(
               new PackagePods(api, "nodewright", false),

@@ -66,6 +66,7 @@ class WatchCacheTest {
         "watch-test",
         Duration.ofSeconds(25),
         cluster.environment(),
+        _ -> {},
         _ -> {});
   }
 }

@@ -31,8 +31,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A minimal client for the Kubernetes API. It can only read, patch and make dry runs; it cannot
-/// create, replace or delete objects.
+/// A minimal client for the Kubernetes API.
 public final class ApiClient implements Lister, AutoCloseable {
 
   private static final String MERGE_PATCH = "application/merge-patch+json";
@@ -56,12 +55,14 @@ public final class ApiClient implements Lister, AutoCloseable {
   private final Duration timeout;
   private final Consumer<String> detail;
   private final HttpClient http;
+  private final WebhookRetry webhookRetry;
   private volatile @Nullable KubernetesSerialization typed;
 
   private ApiClient(
       ConnectionResolver.ConnectionSettings connection,
       Duration timeout,
       Consumer<String> detail,
+      Consumer<String> warning,
       HttpClient http) {
     this.connection = connection;
     String master = connection.config().getMasterUrl();
@@ -69,6 +70,7 @@ public final class ApiClient implements Lister, AutoCloseable {
     this.timeout = timeout;
     this.detail = detail;
     this.http = http;
+    this.webhookRetry = new WebhookRetry(timeout, warning);
   }
 
   /// Creates a client. No request is sent yet, but a credential plugin may be run.
@@ -80,14 +82,15 @@ public final class ApiClient implements Lister, AutoCloseable {
       String userAgent,
       Duration timeout,
       Map<String, String> env,
-      Consumer<String> detail) {
+      Consumer<String> detail,
+      Consumer<String> warning) {
     ConnectionResolver.ConnectionSettings connection =
         ConnectionResolver.find(target, userAgent, timeout, env);
     String context = connection.context();
     detail.accept("context: " + context + ", server: " + connection.server());
     try {
       HttpClient http = ClientKey.with(connection.config(), connection.transport()).build();
-      return new ApiClient(connection, timeout, detail, http);
+      return new ApiClient(connection, timeout, detail, warning, http);
     } catch (RuntimeException | IOException | GeneralSecurityException e) {
       throw new Failure(
           "context \""
@@ -233,22 +236,26 @@ public final class ApiClient implements Lister, AutoCloseable {
   public byte[] merge(String path, JsonNode patch) {
     String body = JSON.writeValueAsString(patch);
     detail.accept("PATCH " + path + " " + body);
-    return awaitBody(
-        send(
-            request(path + "?fieldManager=" + FIELD_MANAGER)
-                .method("PATCH", MERGE_PATCH, body)
-                .build(),
-            "PATCH " + path));
+    HttpRequest request =
+        request(path + "?fieldManager=" + FIELD_MANAGER).method("PATCH", MERGE_PATCH, body).build();
+    return awaitBody(sendWrite(request, path));
   }
 
   /// Sends a POST or a DELETE.
   void write(String method, String path, JsonNode body) {
     detail.accept(method + " " + path);
     HttpRequest.Builder request = request(path + "?fieldManager=" + FIELD_MANAGER);
-    awaitBody(
-        send(
-            request.method(method, "application/json", body.toString()).build(),
-            method + " " + path));
+    sendWrite(request.method(method, "application/json", body.toString()).build(), path);
+  }
+
+  /// Returns the attempt that succeeded.
+  private PendingRequest sendWrite(HttpRequest request, String path) {
+    return webhookRetry.send(
+        () -> {
+          PendingRequest pending = send(request, request.method() + " " + path);
+          awaitBody(pending);
+          return pending;
+        });
   }
 
   /// The result of a dry run.
@@ -271,9 +278,7 @@ public final class ApiClient implements Lister, AutoCloseable {
     String target = path + "?dryRun=All&fieldValidation=Strict&fieldManager=" + FIELD_MANAGER;
     detail.accept(method + " " + target);
     PendingRequest pending =
-        send(
-            request(target).method(method, contentType, body.toString()).build(),
-            method + " " + path);
+        sendWrite(request(target).method(method, contentType, body.toString()).build(), path);
     JsonNode object = JSON.readTree(awaitBody(pending));
     return new DryRunResult(
         object, WarningHeaders.texts(pending.response.join().headers("Warning")));

@@ -111,7 +111,8 @@ public final class Session implements AutoCloseable {
               "kubectl-nodewright/" + build.version(),
               timeout,
               environment,
-              console::detail);
+              console::detail,
+              console::warning);
       api = connected;
     }
     return connected;

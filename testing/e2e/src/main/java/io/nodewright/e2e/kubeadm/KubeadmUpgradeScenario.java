@@ -108,7 +108,7 @@ public final class KubeadmUpgradeScenario {
 
   /// The new kubelet does not start on the worker, which also runs the operator.
   public String failedKubelet() throws IOException {
-    sample.awaitRestoredKubelet();
+    sample.awaitFailure(WORKERS, "the previous one was restored");
     expectKubelet(worker, from);
     expect(
         "the drained worker's pods",
@@ -125,7 +125,7 @@ public final class KubeadmUpgradeScenario {
 
     worker.run("echo '# repaired' >>/var/lib/kubelet/config.yaml");
     cluster.apply(sample.manifests(to.version()));
-    sample.awaitRestoredKubelet();
+    sample.awaitFailure(WORKERS, "the previous one was restored");
     expect(
         "the user's edit",
         "# repaired",
@@ -152,17 +152,16 @@ public final class KubeadmUpgradeScenario {
         "--nodewright=" + WORKERS,
         "--yes");
     sample.awaitComplete(WORKERS, 1);
-    sample.awaitWebhooks();
     return "refused, and upgraded by a rerun";
   }
 
   /// A node that joins at the new version is left alone.
   public String newNode() throws IOException {
     // Paused, so that the snapshot precedes the package.
-    cluster.kubectl("annotate", "nodewright", WORKERS, "nodewright.nvidia.com/pause=true");
+    cluster.plugin("pause", WORKERS, "--yes");
     awaitWorkload();
     NodeSnapshot before = NodeSnapshot.of(cluster, cluster.join(to));
-    cluster.kubectl("annotate", "nodewright", WORKERS, "nodewright.nvidia.com/pause-");
+    cluster.plugin("resume", WORKERS, "--yes");
     sample.awaitComplete(WORKERS, 2);
     before.checkUnchanged();
     return "neither drained nor changed";

@@ -28,20 +28,6 @@ record UpgradeSample(KubeadmCluster cluster, Path file) {
         message -> message.contains(cause));
   }
 
-  void awaitRestoredKubelet() {
-    awaitFailure(WORKERS, "the previous one was restored");
-    awaitWebhooks();
-  }
-
-  /// Both operator replicas run on the worker, and a restarted kubelet reports its pods as not
-  /// ready until their next probe.
-  void awaitWebhooks() {
-    KubeadmCluster.await(
-        "the webhooks answer",
-        () -> cluster.kubectl("annotate", "nodewright", WORKERS, "probe=true", "--dry-run=server"),
-        output -> output.contains("annotated"));
-  }
-
   void awaitComplete(String name, int nodes) {
     KubeadmCluster.await(
         name + " is complete",
