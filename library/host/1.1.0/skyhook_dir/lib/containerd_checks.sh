@@ -110,7 +110,7 @@ reject_lost_settings() {
   lost=$(flatten <"$2" | awk -F '\t' '
     FILENAME == "-" { named[$1]; next }
     FILENAME ~ /after$/ { kept[$0]; known[$1]; next }
-    !($0 in kept) && $1 != "imports" && $1 != "version" && ($1 in known || $2 !~ /^(\[\]|0|false)?$/) {
+    !($0 in kept) && $1 != "version" && ($1 in known || $2 !~ /^(\[\]|0|false)?$/) {
       for (key in named) if (index($1 ".", key ".") == 1) next
       if (++count <= 3) printf "%s%s", (count > 1 ? ", " : ""), $1
     }' - "$WORK/after" "$WORK/before")

@@ -69,11 +69,12 @@ edit_candidate() { "$@" "$config" >"$config.new" && mv "$config.new" "$config"; 
 drop_candidate_line() { is_shared || [[ $(dependent_files "$1") ]] || edit_candidate without_line "${1%@*}"; }
 candidate_differs() { [[ $(ls -A "$WORK/candidate") ]]; }
 
-# dump_with RUNNER...: without --config, containerd tolerates a missing file.
+# dump_with RUNNER...: without --config, containerd tolerates a missing file. Dumps are compared, so they omit
+# the imports, which containerd 1.x lists in random order.
 dump_with() {
   local flag=()
   [[ $MAIN_CONFIG == "$USUAL_CONFIG" ]] || flag=(--config "$MAIN_CONFIG")
-  (cd / && "$@" "${CONTAINERD[0]}" "${flag[@]}" config dump) 2>"$WORK/containerd-error" | flatten | cut -f 1,2 ||
+  (cd / && "$@" "${CONTAINERD[0]}" "${flag[@]}" config dump) 2>"$WORK/containerd-error" | flatten | cut -f 1,2 | sed '/^imports\t/d' ||
     die "${WHERE:-$MAIN_CONFIG}: containerd rejects the config: $(tail -n 1 "$WORK/containerd-error")"
 }
 
