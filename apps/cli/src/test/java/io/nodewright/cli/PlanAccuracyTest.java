@@ -20,14 +20,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PlanAccuracyTest {
   private final PlanCluster cluster;
 
-  PlanAccuracyTest(PlanCluster cluster) {
+  /// Other test classes share the cluster, and with it the audit log.
+  private final int earlierWrites;
+
+  PlanAccuracyTest(PlanCluster cluster) throws IOException {
     this.cluster = cluster;
+    earlierWrites = cluster.pluginWrites().size();
   }
 
   @AfterEach
   void planStoredNothing() throws IOException {
     cluster.deleteNodeWrights();
-    List<String> writes = cluster.pluginWrites();
+    List<String> writes = cluster.pluginWrites().stream().skip(earlierWrites).toList();
     assertFalse(writes.isEmpty());
     assertEquals(List.of(), writes.stream().filter(uri -> !uri.contains("dryRun=All")).toList());
   }
