@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.WebhookClientConfig;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.WebhookClientConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
@@ -13,6 +15,9 @@ import io.fabric8.kubernetes.client.V1AdmissionRegistrationAPIGroupDSL;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.sandbox.process.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +75,24 @@ record WebhookOutageTest(PlanCluster cluster) {
         result.err().lines().toList());
   }
 
+  /// Three attempts in a row would outlast the request timeout, as with the defaults.
+  @Test
+  void aWebhookThatHangsIsNotBlamedOnTheApiServer() throws IOException {
+    cluster.sandbox.apply(manifest("outage-hang", "none", "1.0.0"));
+    try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+      String url = "https://127.0.0.1:" + silent.getLocalPort();
+      startOutage(new WebhookClientConfigBuilder().withUrl(url).build());
+
+      CommandResult result = cluster.run("pause", "outage-hang", "--yes", "--request-timeout=9s");
+
+      assertEquals(1, result.code());
+      assertLinesMatch(
+          List.of(
+              ">> other warnings >>", RETRYING, "Error: .*an operator pod is ready.*" + url + ".*"),
+          result.err().lines().toList());
+    }
+  }
+
   private static String manifest(String name, String nodes, String version) {
     return PlanCluster.nodeWright(
         name,
@@ -89,8 +112,13 @@ record WebhookOutageTest(PlanCluster cluster) {
     return stored.getMetadata().getAnnotations();
   }
 
-  /// Adds a copy of the chart's webhooks whose Service does not exist.
   private void startOutage() {
+    startOutage(
+        new WebhookClientConfigBuilder().withNewService("missing", "default", "/", 443).build());
+  }
+
+  /// Adds a copy of the chart's webhooks with another endpoint.
+  private void startOutage(WebhookClientConfig endpoint) {
     var copy =
         new ValidatingWebhookConfigurationBuilder()
             .withNewMetadata()
@@ -101,9 +129,8 @@ record WebhookOutageTest(PlanCluster cluster) {
         .map(
             webhook ->
                 new ValidatingWebhookBuilder(webhook)
-                    .withNewClientConfig()
-                    .withNewService("missing", "default", "/", 443)
-                    .endClientConfig()
+                    .withClientConfig(endpoint)
+                    .withTimeoutSeconds(3)
                     .build())
         .forEach(copy::addToWebhooks);
     cluster.client().resource(copy.build()).create();

@@ -59,6 +59,7 @@ final class Transport extends OkHttpClientFactory {
   @Override
   protected void additionalConfig(OkHttpClient.Builder builder) {
     builder.addInterceptor(chain -> chain.proceed(impersonate(chain.request())));
+    builder.addInterceptor(chain -> WebhookRetry.classify(chain.proceed(chain.request())));
     if (exec != null) {
       builder.addInterceptor(exec);
     }

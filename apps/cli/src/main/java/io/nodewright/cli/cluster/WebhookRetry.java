@@ -1,11 +1,13 @@
 package io.nodewright.cli.cluster;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /// Repeats a write while the operator's webhooks are unreachable, which a rollout itself can cause
@@ -13,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class WebhookRetry {
   private static final Pattern UNREACHABLE =
       Pattern.compile(
-          "failed calling webhook \"(mutate|validate)-"
-              + "(nodewright|skyhook|maintenancepolicy|(legacy-)?deploymentpolicy)\\.nvidia\\.com\"");
+          "failed calling webhook \\W+(mutate|validate)-"
+              + "(nodewright|skyhook|maintenancepolicy|(legacy-)?deploymentpolicy)\\.nvidia\\.com\\W");
+  private static final int FAILED_DEPENDENCY = 424;
+  private static final int MAX_STATUS_BYTES = 8192;
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final Duration timeout;
@@ -28,6 +32,15 @@ final class WebhookRetry {
     this.warning = warning;
   }
 
+  /// Gives such a failure a code that fabric8 does not retry. With a webhook that hangs, its
+  /// retries would use up the request timeout and hide the cause.
+  static Response classify(Response response) throws IOException {
+    return response.code() == 500
+            && UNREACHABLE.matcher(response.peekBody(MAX_STATUS_BYTES).string()).find()
+        ? response.newBuilder().code(FAILED_DEPENDENCY).build()
+        : response;
+  }
+
   <T> T send(Supplier<T> write) {
     while (true) {
       try {
@@ -35,7 +48,7 @@ final class WebhookRetry {
         downSince.set(null);
         return result;
       } catch (ApiFailure e) {
-        if (!e.temporary() || !UNREACHABLE.matcher(e.line()).find()) {
+        if (!UNREACHABLE.matcher(e.line()).find()) {
           throw e;
         }
         awaitRetry(e);
