@@ -38,6 +38,10 @@ public final class ApiFailure extends Failure {
         || (notFound() && !hasStatus);
   }
 
+  int code() {
+    return code;
+  }
+
   boolean badRequest() {
     return code == 400;
   }

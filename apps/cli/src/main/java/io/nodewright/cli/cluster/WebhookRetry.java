@@ -13,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// Repeats a write while the operator's webhooks are unreachable, which a rollout itself can cause
 /// by restarting the kubelet under the operator. The API server stores nothing of such a write.
 final class WebhookRetry {
+  /// The quotes are escaped in a response body, but not in its decoded message.
   private static final Pattern UNREACHABLE =
       Pattern.compile(
-          "failed calling webhook \\W+(mutate|validate)-"
-              + "(nodewright|skyhook|maintenancepolicy|(legacy-)?deploymentpolicy)\\.nvidia\\.com\\W");
+          "failed calling webhook \\\\?\"(mutate|validate)-"
+              + "(nodewright|skyhook|maintenancepolicy|(legacy-)?deploymentpolicy)"
+              + "\\.nvidia\\.com\\\\?\"");
+
   private static final int FAILED_DEPENDENCY = 424;
   private static final int MAX_STATUS_BYTES = 8192;
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -48,7 +51,7 @@ final class WebhookRetry {
         downSince.set(null);
         return result;
       } catch (ApiFailure e) {
-        if (!UNREACHABLE.matcher(e.line()).find()) {
+        if (e.code() != FAILED_DEPENDENCY || !UNREACHABLE.matcher(e.line()).find()) {
           throw e;
         }
         awaitRetry(e);
