@@ -28,7 +28,7 @@ final class LeanSerialization extends KubernetesSerialization {
   protected ObjectMapper configureMapper(ObjectMapper mapper) {
     return super.configureMapper(mapper)
         .rebuild()
-        .addMixIn(ObjectMeta.class, WithCordonOwners.class)
+        .addMixIn(ObjectMeta.class, WithTrimmedManagedFields.class)
         .addMixIn(NodeStatus.class, WithoutImages.class)
         .build();
   }
@@ -60,8 +60,8 @@ final class LeanSerialization extends KubernetesSerialization {
         : new WatchEvent(super.unmarshal(json.substring(begins.end(), end), kind), begins.group(1));
   }
 
-  interface WithCordonOwners {
-    @JsonDeserialize(using = CordonOwnerFieldsDeserializer.class)
+  interface WithTrimmedManagedFields {
+    @JsonDeserialize(using = ManagedFieldsDeserializer.class)
     void setManagedFields(List<ManagedFieldsEntry> entries);
   }
 

@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.WatchEvent;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.api.internal.FieldManagers;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
@@ -111,5 +113,30 @@ class LeanSerializationTest {
                 Node.class);
 
     assertEquals(List.of("health-checker"), new NodeViews().of(node).marks().cordonClaims());
+  }
+
+  @Test
+  void keepsWhoSuspendedAJob() {
+    assertEquals("field manager kueue", FieldManagers.ofSuspension(jobSuspendedBy("kueue")));
+  }
+
+  /// The creator of a Job owns `spec.suspend`, even if a webhook or the default set it.
+  @Test
+  void anOrdinaryJobKeepsNoManagedFields() {
+    Job job = jobSuspendedBy(FieldManagers.OPERATOR);
+
+    assertEquals(List.of(), job.getMetadata().getManagedFields());
+    assertEquals("an admission webhook", FieldManagers.ofSuspension(job));
+  }
+
+  private Job jobSuspendedBy(String manager) {
+    return lean.unmarshal(
+        """
+        {"kind":"Job","apiVersion":"batch/v1","metadata":{"managedFields":[
+          {"manager":"kube-controller-manager","fieldsV1":{"f:status":{"f:ready":{}}}},
+          {"fieldsV1":{"f:spec":{"f:suspend":{}}},"manager":"%s"}]}}
+        """
+            .formatted(manager),
+        Job.class);
   }
 }

@@ -2,6 +2,7 @@ package io.nodewright.operator.connection;
 
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.nodewright.api.internal.FieldManagers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,12 +12,12 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
 
-/// Reads only the part of `managedFields` that shows who cordoned a node. The rest makes up about
-/// half of each object, and is skipped without being deserialized.
-final class CordonOwnerFieldsDeserializer extends ValueDeserializer<List<ManagedFieldsEntry>> {
+/// Reads only the part of `managedFields` that shows who cordoned a node or suspended a Job. The
+/// rest makes up about half of each object, and is skipped without being deserialized.
+final class ManagedFieldsDeserializer extends ValueDeserializer<List<ManagedFieldsEntry>> {
 
-  /// Returns all entries, trimmed, if one owns `spec.unschedulable`; otherwise none. Only Nodes
-  /// have that field, so other kinds never hold trimmed entries that an update would write back.
+  /// Returns all entries, trimmed, if one of them is needed; otherwise none. Only Nodes and Jobs
+  /// keep any. Those are always patched, so no update writes trimmed entries back.
   @Override
   public List<ManagedFieldsEntry> deserialize(JsonParser json, DeserializationContext context) {
     List<ManagedFieldsEntry> entries = new ArrayList<>();
@@ -30,21 +31,27 @@ final class CordonOwnerFieldsDeserializer extends ValueDeserializer<List<Managed
 
   private static ManagedFieldsEntry entry(JsonParser json) {
     ManagedFieldsEntry entry = new ManagedFieldsEntry();
+    Map<String, Object> fields = Map.of();
     for (String name = json.nextName(); name != null; name = json.nextName()) {
       JsonToken value = json.nextToken();
       if (name.equals("manager")) {
         entry.setManager(json.getString());
       } else if (name.equals("fieldsV1") && value == JsonToken.START_OBJECT) {
-        Map<String, Object> fields = fields(json);
-        if (fields.get("f:spec") instanceof Map<?, ?> spec && spec.containsKey("f:unschedulable")) {
-          entry.setFieldsV1(new FieldsV1());
-          entry.getFieldsV1().setAdditionalProperties(fields);
-        }
+        fields = fields(json);
       } else {
         json.skipChildren();
       }
     }
+    if (fields.get("f:spec") instanceof Map<?, ?> spec && needed(entry, spec)) {
+      entry.setFieldsV1(new FieldsV1());
+      entry.getFieldsV1().setAdditionalProperties(fields);
+    }
     return entry;
+  }
+
+  private static boolean needed(ManagedFieldsEntry entry, Map<?, ?> spec) {
+    return spec.containsKey("f:unschedulable")
+        || (spec.containsKey("f:suspend") && !FieldManagers.OPERATOR.equals(entry.getManager()));
   }
 
   private static Map<String, Object> fields(JsonParser json) {
