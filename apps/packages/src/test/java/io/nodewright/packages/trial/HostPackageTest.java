@@ -163,6 +163,7 @@ class HostPackageTest {
   }
 
   @Test
+  @Tag("slow")
   void twoPackagesCanBothChangeASettingThatTheyShare() throws IOException {
     Map<String, String> old = Map.of("sysctl.conf", "vm.swappiness = 11", "grub.conf", "iommu=pt");
     Map<String, String> next =

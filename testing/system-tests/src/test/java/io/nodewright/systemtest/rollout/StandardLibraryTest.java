@@ -85,6 +85,7 @@ spec: {packages: {script: {image: nodewright.internal/script, version: 1.1.0}}}
   }
 
   @Test
+  @Tag("slow")
   void anUpgradeAndAnUninstallOfALiveSettingRebootNothing() throws IOException {
     String manifest =
         """
