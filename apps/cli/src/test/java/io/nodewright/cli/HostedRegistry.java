@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.nodewright.sandbox.binaries.DebianPackages;
 import io.nodewright.sandbox.controlplane.FreePorts;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.ChildProcesses;
-import io.nodewright.sandbox.process.Commands;
-import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,22 +54,15 @@ final class HostedRegistry implements AutoCloseable {
   private final Process process;
 
   HostedRegistry(Path folder) throws IOException {
-    assumeTrue(
-        HostPrograms.find("apt-get").isPresent(), "needs apt, for docker-registry and skopeo");
-    String root =
-        Commands.run(
-                new ProcessBuilder(
-                    SourceCheckout.root() + "/tools/debian-package", "docker-registry"))
-            .lines()
-            .toList()
-            .getLast();
+    assumeTrue(DebianPackages.available(), "needs apt, for docker-registry and skopeo");
     Path config =
         Files.writeString(
             folder.resolve("registry.yaml"),
             "{version: 0.1, storage: {inmemory: {}}, http: {addr: '%s', relativeurls: true}}"
                 .formatted(backend));
     ProcessBuilder builder =
-        new ProcessBuilder(root + "/usr/bin/docker-registry", "serve", config.toString());
+        new ProcessBuilder(
+            DebianPackages.program("docker-registry").toString(), "serve", config.toString());
     builder.environment().clear();
     process =
         ChildProcesses.start(

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// A real registry on this machine, built from its Go module. Requires authentication.
+/// A real registry on this machine. Requires authentication.
 final class LocalRegistry implements AutoCloseable {
   static final Credentials WRITER = new Credentials("writer", "open-sesame");
   private static final String HASH =

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Provides the control plane and test tools: from the cache, else conda-forge, else a Go build.
+/// Provides the control plane and test tools: from the cache, conda-forge, Debian or a Go build.
 public final class KubeBinaries {
   private final Map<String, String> environment;
   private final KubernetesVersion kubernetes;
@@ -72,6 +72,8 @@ public final class KubeBinaries {
     Optional<Path> bin = sourceOnly ? Optional.empty() : installFromConda(program);
     if (bin.isPresent()) {
       cache.link(program, bin.get().resolve(program.upstreamName()));
+    } else if (program.equals(KubeProgram.REGISTRY) && DebianPackages.available()) {
+      cache.link(program, DebianPackages.program("docker-registry"));
     } else {
       GoBuild.find(environment, cache, program)
           .build(

@@ -1,10 +1,8 @@
 package io.nodewright.systemtest.metrics;
 
+import io.nodewright.sandbox.binaries.DebianPackages;
 import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
-import io.nodewright.sandbox.process.Commands;
-import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,16 +15,12 @@ final class Promtool {
 
   private final Path program;
 
-  /// Takes Debian's build where there is apt, because a Go build takes minutes.
   Promtool() throws IOException {
-    program = HostPrograms.find("apt-get").isPresent() ? fromDebian() : fromSource();
-  }
-
-  private static Path fromDebian() throws IOException {
-    Path unpack = SourceCheckout.root().resolve("tools/debian-package");
     // Until Debian 12 it is part of the prometheus package.
-    String output = Commands.run(new ProcessBuilder(unpack.toString(), "promtool", "prometheus"));
-    return Path.of(output.lines().toList().getLast(), "usr/bin/promtool");
+    program =
+        DebianPackages.available()
+            ? DebianPackages.program("promtool", "prometheus")
+            : fromSource();
   }
 
   private static Path fromSource() throws IOException {
