@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.binaries.DebianPackages;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.ChildProcesses;
-import io.nodewright.sandbox.process.HostPrograms;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +30,7 @@ public final class LocalAlertmanager implements AutoCloseable {
 
   public LocalAlertmanager(Path folder) throws IOException {
     assumeTrue(
-        System.getenv("ALERTMANAGER") != null || HostPrograms.find("apt-get").isPresent(),
+        System.getenv("ALERTMANAGER") != null || DebianPackages.available(),
         "without apt, set ALERTMANAGER to the path of an Alertmanager");
     Path config =
         Files.writeString(
