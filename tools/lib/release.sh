@@ -53,13 +53,18 @@ release() {
   note "published $version. Upload the files in dist/release to $url"
 }
 
-# Only the manifest's 404 for this version counts; any other failure could hide a published one.
+# Only the registry's own 404 for this version counts; any other failure could hide a published one.
 require_unpublished() {
-  local answer
-  if answer=$("$helm" show chart "oci://$registry/charts/nodewright" --version "$version" "${http[@]}" 2>&1); then
+  local answer chart=$registry/charts/nodewright
+  if answer=$("$helm" show chart "oci://$chart" --version "$version" "${http[@]}" 2>&1); then
     die "$registry already has version $version; raise <revision> in pom.xml"
   fi
-  [[ $answer == *"/charts/nodewright:$version: not found" ]] || die "cannot tell whether $registry already has version $version: $answer"
+  if [[ $answer == *"/charts/nodewright:$version: not found" ]]; then
+    # Helm reports a proxy's 404 in the same words, but cosign prints the error code. NOT_FOUND is Harbor's.
+    answer=$("$cosign" download signature ${http:+--allow-http-registry} "$chart:$version" 2>&1) || true
+    [[ ! $answer =~ "/charts/nodewright/manifests/$version: "(MANIFEST_UNKNOWN|NAME_UNKNOWN|NOT_FOUND) ]] || return 0
+  fi
+  die "cannot tell whether $registry already has version $version; check the registry and your login, then try again: $answer"
 }
 
 # Builds everything, and collects the downloads.
@@ -83,6 +88,7 @@ release_files() {
 # The chart goes last: a version is published once it has one, and can be retried until then.
 release_push() {
   local pushed image
+  require_unpublished # again, because the build takes minutes
   pushed=$("$ROOT/nodewright" images push "$registry" --from "$ROOT/target/release-images" "${http[@]}")
   while read -r image _; do release_sign "$image"; done <<<"$pushed"
   pushed=$("$helm" push "$out/nodewright-$version.tgz" "oci://$registry/charts" "${http[@]}" 2>&1) || die "$pushed"

@@ -72,7 +72,7 @@ public final class ReleasePublisher {
     try {
       release();
     } catch (IOException e) {
-      if (String.valueOf(e.getMessage()).contains("already has version")) {
+      if (String.valueOf(e.getMessage()).contains("raise <revision>")) {
         return;
       }
       throw e;
