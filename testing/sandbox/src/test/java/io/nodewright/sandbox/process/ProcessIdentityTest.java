@@ -20,14 +20,14 @@ class ProcessIdentityTest {
   @TempDir private Path temporary = Path.of("");
 
   @Test
-  void isRecognisedByALaterReader() throws IOException {
+  void isRecognisedByALaterReader() throws IOException, InterruptedException {
     Process process = sleeper();
     ProcessIdentity known = ProcessIdentity.running(process.pid()).orElseThrow();
     known.write(temporary.resolve("pids/sleeper"));
     assertEquals(Optional.of(known), ProcessIdentity.read(temporary.resolve("pids/sleeper")));
     known.end(Duration.ofSeconds(5));
     assertFalse(known.alive());
-    assertFalse(process.isAlive());
+    assertEquals(128 + 15, process.waitFor(), "ended by SIGTERM");
   }
 
   @Test
