@@ -63,6 +63,7 @@ require_unpublished() {
     # Helm reports a proxy's 404 in the same words, but cosign prints the error code. NOT_FOUND is Harbor's.
     answer=$("$cosign" download signature ${http:+--allow-http-registry} "$chart:$version" 2>&1) || true
     [[ ! $answer =~ "/charts/nodewright/manifests/$version: "(MANIFEST_UNKNOWN|NAME_UNKNOWN|NOT_FOUND) ]] || return 0
+    answer=${answer%%$'\n'*error during command execution:*} # cosign repeats its error
   fi
   die "cannot tell whether $registry already has version $version; check the registry and your login, then try again: $answer"
 }

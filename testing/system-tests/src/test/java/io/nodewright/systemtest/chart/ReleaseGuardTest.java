@@ -6,16 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
+import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
+import io.nodewright.sandbox.process.Await;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +42,24 @@ class ReleaseGuardTest {
       . tools/lib/release.sh
       cosign=$(find_tool cosign)
       """;
+
+  @Test
+  void aRealRegistryGetsEachVersionOnlyOnce(@TempDir Path directory) throws Exception {
+    String address = OperatorProcess.freeAddress();
+    Process registry = startRegistry(directory, address);
+    try {
+      Await.until("the registry listens", Duration.ofMinutes(1), () -> listens(address));
+      assertEquals(new Result(0, ""), run("require_unpublished", address));
+      pushChart(directory, address, "1.2.2");
+      assertEquals(new Result(0, ""), run("require_unpublished", address));
+      pushChart(directory, address, "1.2.3");
+      assertEquals(
+          new Result(1, address + " already has version 1.2.3; raise <revision> in pom.xml\n"),
+          run("require_unpublished", address));
+    } finally {
+      registry.destroyForcibly().waitFor();
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"MANIFEST_UNKNOWN", "NAME_UNKNOWN", "NOT_FOUND"})
@@ -60,6 +87,44 @@ class ReleaseGuardTest {
   private static void assertStopped(Result result) {
     assertEquals(1, result.status(), result.output());
     assertTrue(result.output().startsWith("cannot tell"), result.output());
+    assertEquals(2, result.output().split("/charts/nodewright", -1).length, result.output());
+  }
+
+  private static Process startRegistry(Path directory, String address) throws IOException {
+    Path config =
+        Files.writeString(
+            directory.resolve("config.yml"),
+            "{version: 0.1, storage: {inmemory: {}}, http: {addr: '%s'}}".formatted(address));
+    ProcessBuilder registry =
+        new ProcessBuilder(program(KubeProgram.REGISTRY), "serve", config.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("log").toFile());
+    registry.environment().clear();
+    registry.environment().put("OTEL_TRACES_EXPORTER", "none");
+    return ChildProcesses.start(registry);
+  }
+
+  private static boolean listens(String address) {
+    try (InputStream _ = URI.create("http://" + address + "/v2/").toURL().openStream()) {
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static void pushChart(Path directory, String address, String version) throws IOException {
+    Helm helm = new Helm(directory);
+    helm.run("package", Helm.CHART.toString(), "--version", version, "-d", directory.toString());
+    String archive = directory.resolve("nodewright-" + version + ".tgz").toString();
+    Helm.Result pushed = helm.run("push", archive, "oci://" + address + "/charts", "--plain-http");
+    assertEquals(0, pushed.status(), pushed.err());
+  }
+
+  private static String program(KubeProgram program) throws IOException {
+    return KubeBinaries.of(System.getenv())
+        .provide(List.of(program))
+        .resolve(program.name())
+        .toString();
   }
 
   private static String error(String code) {
@@ -74,26 +139,21 @@ class ReleaseGuardTest {
     registry.createContext("/v2/charts/", HttpHandlers.of(status, Headers.of(), body));
     registry.start();
     try {
-      ProcessBuilder guard =
-          new ProcessBuilder("bash", "-c", SET_UP + function)
-              .directory(Helm.CHART.resolve("..").toFile());
-      guard
-          .environment()
-          .putAll(
-              Map.of(
-                  "helm",
-                  KubeBinaries.of(System.getenv())
-                      .provide(List.of(KubeProgram.HELM))
-                      .resolve("helm")
-                      .toString(),
-                  "registry",
-                  "localhost:" + registry.getAddress().getPort()));
-      Process process = guard.start();
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Result(process.waitFor(), output);
+      return run(function, "localhost:" + registry.getAddress().getPort());
     } finally {
       registry.stop(0);
     }
+  }
+
+  private static Result run(String function, String registry)
+      throws IOException, InterruptedException {
+    ProcessBuilder guard =
+        new ProcessBuilder("bash", "-c", SET_UP + function)
+            .directory(Helm.CHART.resolve("..").toFile());
+    guard.environment().putAll(Map.of("helm", program(KubeProgram.HELM), "registry", registry));
+    Process process = guard.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(process.waitFor(), output);
   }
 
   private record Result(int status, String output) {}
