@@ -525,7 +525,6 @@
                 <googleJavaFormat>
                   <version>${google-java-format.version}</version>
                 </googleJavaFormat>
-                <removeUnusedImports />
               </java>
             </configuration>
             <executions>

@@ -9,7 +9,7 @@ lint() (
   while IFS= read -r file; do
     if head -n 1 "$file" | grep -qE '^#(!.*\b| shellcheck shell=)(ba)?sh$'; then scripts+=("$file"); fi
   done < <(grep -rlIE '^#(!| shellcheck)' --exclude-dir={.git,target,dist} | grep -vxFf tools/shellcheck-exempt.txt)
-  "$shellcheck" --external-sources "${scripts[@]}"
+  printf '%s\0' "${scripts[@]}" | xargs -0 -P 2 -n 20 "$shellcheck" --external-sources
   "$actionlint" -shellcheck "$shellcheck" .github/workflows/*.yaml
   note "${#scripts[@]} shell scripts and the workflows pass the linters"
 )

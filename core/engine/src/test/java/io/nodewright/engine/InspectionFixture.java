@@ -11,6 +11,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -52,9 +53,16 @@ abstract class InspectionFixture extends RevisionFixture {
   void runFor(Duration time) {
     Instant end = fleet.now().plus(time);
     while (fleet.runToCompletion().last().requeueAt().isBefore(end)) {
-      fleet.wait(Duration.between(fleet.now(), fleet.last().requeueAt()));
+      Instant due =
+          Collections.max(List.of(fleet.last().requeueAt(), fleet.now().plus(shortestSleep())));
+      fleet.wait(Duration.between(fleet.now(), Collections.min(List.of(due, end))));
     }
     fleet.wait(Duration.between(fleet.now(), end)).runToCompletion();
+  }
+
+  /// The least time between two wake-ups in [#runFor].
+  Duration shortestSleep() {
+    return Duration.ZERO;
   }
 
   void fillAnnotations(String node, int kibibytes) {

@@ -27,8 +27,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class RecheckTest extends InspectionFixture {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final PackageRef APP = new PackageRef("app", "1.0.0");

@@ -19,16 +19,24 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Routine updates: what a round installs, and what a waiting reboot holds.
+@Tag("extended")
 class UpdateRoundsTest extends InspectionFixture {
   private static final Duration INTERVAL = Duration.ofHours(2);
   private static final Duration WAIT = Duration.ofHours(20);
 
   private final UpdatingHosts hosts = fleet.hosts().updates();
+
+  /// Rounds are hours apart, and a blocked drain would be planned again every two seconds.
+  @Override
+  Duration shortestSleep() {
+    return Duration.ofMinutes(5);
+  }
 
   private static Fixtures.NodeWrightBuilder updates() {
     return spec(aPackage(UpdatingHosts.PACKAGE, "1.0.0")

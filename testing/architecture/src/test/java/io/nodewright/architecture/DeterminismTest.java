@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nodewright.controller.port.SystemScheduler;
@@ -21,6 +22,7 @@ import java.util.UUID;
 
 /// Equal input must give equal decisions and equal simulations on every machine.
 @AnalyzeClasses(packages = "io.nodewright", importOptions = DoNotIncludeTests.class)
+@ArchTag("extended")
 class DeterminismTest {
 
   private static final String ENGINE = "io.nodewright.engine..";

@@ -10,6 +10,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nodewright.engine.action.Action;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 
 /// The dependencies between the packages of a module.
 @AnalyzeClasses(packages = "io.nodewright", importOptions = DoNotIncludeTests.class)
+@ArchTag("extended")
 class LayersTest {
 
   private static final String SHARED = "io.nodewright.engine.internal.shared";

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /// Rules for all modules, and the dependencies that each may have.
 @AnalyzeClasses(packages = "io.nodewright", importOptions = DoNotIncludeTests.class)
+@ArchTag("extended")
 class ModulesTest {
 
   @ArchTest

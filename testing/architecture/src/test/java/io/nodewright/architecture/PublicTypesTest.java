@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 
 /// Every release keeps the public types of `api` and `engine`, so adding one must be a decision.
 @AnalyzeClasses(packages = "io.nodewright", importOptions = DoNotIncludeTests.class)
+@ArchTag("extended")
 class PublicTypesTest {
 
   private static final Path LIST = Path.of("src/test/resources/public-types.txt");

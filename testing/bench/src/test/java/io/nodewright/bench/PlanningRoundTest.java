@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.bench.PlanningRound.Change;
 import io.nodewright.engine.Decision;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("extended")
 class PlanningRoundTest {
   @ParameterizedTest
   @EnumSource
