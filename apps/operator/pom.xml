@@ -13,6 +13,8 @@
 
   <properties>
     <test.logging>logback-test.xml</test.logging>
+    <!-- These tests wait for timers, and the cluster tests wait for them. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
