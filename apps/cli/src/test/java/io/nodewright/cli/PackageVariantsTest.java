@@ -159,7 +159,7 @@ class PackageVariantsTest {
   }
 
   @Test
-  @Tag("sandbox")
+  @Tag("slow")
   void containerdSampleSetsPluginKeysOnlyWhereImportsAreMerged() throws IOException {
     Files.createSymbolicLink(
         folder.resolve("sample"),

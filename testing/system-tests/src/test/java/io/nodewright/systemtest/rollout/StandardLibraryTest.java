@@ -50,6 +50,7 @@ class StandardLibraryTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
     try (RolloutCluster cluster = oneNodeWithoutRetries()) {
       rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
