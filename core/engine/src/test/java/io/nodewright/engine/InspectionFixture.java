@@ -20,6 +20,8 @@ abstract class InspectionFixture extends RevisionFixture {
   static final Duration DAY = Duration.ofDays(1);
   static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
 
+  private Duration shortestSleep = Duration.ZERO;
+
   /// The node of each Job that was created for this inspection, in order.
   List<String> inspected(Inspection kind) {
     return fleet.allActions().stream()
@@ -54,15 +56,15 @@ abstract class InspectionFixture extends RevisionFixture {
     Instant end = fleet.now().plus(time);
     while (fleet.runToCompletion().last().requeueAt().isBefore(end)) {
       Instant due =
-          Collections.max(List.of(fleet.last().requeueAt(), fleet.now().plus(shortestSleep())));
+          Collections.max(List.of(fleet.last().requeueAt(), fleet.now().plus(shortestSleep)));
       fleet.wait(Duration.between(fleet.now(), Collections.min(List.of(due, end))));
     }
     fleet.wait(Duration.between(fleet.now(), end)).runToCompletion();
   }
 
-  /// The least time between two wake-ups in [#runFor].
-  Duration shortestSleep() {
-    return Duration.ZERO;
+  /// Makes [#runFor] skip most polls of a blocked drain, which come every two seconds for hours.
+  void pollOnceAMinute() {
+    shortestSleep = Duration.ofMinutes(1);
   }
 
   void fillAnnotations(String node, int kibibytes) {

@@ -32,12 +32,6 @@ class UpdateRoundsTest extends InspectionFixture {
 
   private final UpdatingHosts hosts = fleet.hosts().updates();
 
-  /// Rounds are hours apart, and a blocked drain would be planned again every two seconds.
-  @Override
-  Duration shortestSleep() {
-    return Duration.ofMinutes(5);
-  }
-
   private static Fixtures.NodeWrightBuilder updates() {
     return spec(aPackage(UpdatingHosts.PACKAGE, "1.0.0")
             .interrupt(Interrupt.Type.REBOOT)
@@ -367,6 +361,7 @@ class UpdateRoundsTest extends InspectionFixture {
   }
 
   private void blockFirstNodeForOneRound(String kind) {
+    pollOnceAMinute();
     install(rolling());
     fleet.deleteNode("n3").deleteNode("n4");
     hosts.drainAlways();
