@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// 022, default signal handling, an empty stdin and only the three standard file descriptors.
 ///
 /// After `unshare(CLONE_FS)`, a thread has its own root, working directory and umask. A dedicated
-/// thread therefore unshares, chroots and spawns, and the agent's other threads keep their root.
+/// thread therefore unshares, chroots and spawns, and the agent's other threads keep their root. A
+/// command that needs no chroot starts without `unshare`, which container runtimes often refuse.
 public final class ChildLauncher {
 
   static final String SPAWN = "posix_spawn";
@@ -66,7 +67,11 @@ public final class ChildLauncher {
     ChildDescriptors descriptors = ChildDescriptors.open(libc, arena);
     try {
       describe(descriptors);
-      Thread.ofPlatform().name("step-start").start(this::startOnOwnThread).join();
+      if (command.root().equals("/")) {
+        inOwnRoot();
+      } else {
+        Thread.ofPlatform().name("step-start").start(this::startOnOwnThread).join();
+      }
     } finally {
       descriptors.closeChildSide(libc);
     }
@@ -96,6 +101,21 @@ public final class ChildLauncher {
     libc.setDefaultSignals(attributes, signals);
   }
 
+  private void inOwnRoot() {
+    // posix_spawn would report an unusable directory as an error of the program.
+    MemorySegment directory = arena.allocateFrom(command.workingDirectory() + "/.");
+    if (recordIfFailed("chdir", libc.access(directory, LibC.X_OK))) {
+      return;
+    }
+    libc.addChdir(actions, workingDirectory);
+    // All threads share the umask, and posix_spawn cannot set the child's.
+    synchronized (ChildLauncher.class) {
+      int previous = libc.umask(UMASK);
+      spawn();
+      libc.umask(previous);
+    }
+  }
+
   private void startOnOwnThread() {
     try {
       inChangedRoot();
@@ -111,17 +131,19 @@ public final class ChildLauncher {
       return;
     }
     libc.spawn(pid, nothing, actions, attributes, arguments, environment); // warm-up; fails
-    if (!command.root().equals("/")) {
-      if (recordIfFailed("chroot", libc.chroot(container))
-          || recordIfFailed("chdir", libc.chdir(container))
-          || recordIfFailed("chroot", libc.chroot(root))) {
-        return;
-      }
+    if (recordIfFailed("chroot", libc.chroot(container))
+        || recordIfFailed("chdir", libc.chdir(container))
+        || recordIfFailed("chroot", libc.chroot(root))) {
+      return;
     }
     libc.umask(UMASK);
     if (recordIfFailed("chdir", libc.chdir(workingDirectory))) {
       return;
     }
+    spawn();
+  }
+
+  private void spawn() {
     recordIfFailed(SPAWN, -libc.spawn(pid, program, actions, attributes, arguments, environment));
   }
 

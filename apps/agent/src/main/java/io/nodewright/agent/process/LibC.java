@@ -28,6 +28,7 @@ final class LibC {
 
   static final int CLONE_FS = 0x200;
   static final int O_CLOEXEC = 0x80000;
+  static final int X_OK = 1;
   static final int WNOHANG = 1;
   static final int POLLIN = 1;
   static final int SPAWN_SETPGROUP = 2;
@@ -48,6 +49,7 @@ final class LibC {
   private static final MemorySegment UMASK = find("umask");
   private static final MemorySegment CHROOT = find("chroot");
   private static final MemorySegment CHDIR = find("chdir");
+  private static final MemorySegment ACCESS = find("access");
   private static final MemorySegment OPEN = find("open");
   private static final MemorySegment PIPE = find("pipe2");
   private static final MemorySegment READ = find("read");
@@ -58,6 +60,7 @@ final class LibC {
   private static final MemorySegment SPAWN = find("posix_spawn");
   private static final MemorySegment ACTIONS_INIT = find("posix_spawn_file_actions_init");
   private static final MemorySegment ADD_DUP2 = find("posix_spawn_file_actions_adddup2");
+  private static final MemorySegment ADD_CHDIR = find("posix_spawn_file_actions_addchdir_np");
   private static final MemorySegment ADD_CLOSE_FROM =
       find("posix_spawn_file_actions_addclosefrom_np");
   private static final MemorySegment ATTRIBUTES_INIT = find("posix_spawnattr_init");
@@ -91,6 +94,10 @@ final class LibC {
 
   int chdir(MemorySegment path) {
     return call(CHDIR, path.address());
+  }
+
+  int access(MemorySegment path, int mode) {
+    return call(ACCESS, path.address(), mode);
   }
 
   int open(MemorySegment path, int flags) {
@@ -145,6 +152,10 @@ final class LibC {
 
   int addDup2(MemorySegment actions, int from, int to) {
     return call(ADD_DUP2, actions.address(), from, to);
+  }
+
+  int addChdir(MemorySegment actions, MemorySegment path) {
+    return call(ADD_CHDIR, actions.address(), path.address());
   }
 
   int addCloseFrom(MemorySegment actions, int lowest) {
