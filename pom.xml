@@ -22,6 +22,7 @@
     <module>core/api</module>
     <module>core/cel</module>
     <module>core/proxy</module>
+    <module>core/isolation</module>
     <module>core/controller</module>
     <module>apps/operator</module>
     <module>apps/agent</module>
@@ -72,9 +73,11 @@
     <slf4j.version>2.0.18</slf4j.version>
 
     <!-- Arguments of the JVM that runs the tests. -->
-    <test.jvm.arguments>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED "-Djava.io.tmpdir=${test.tmpdir}"</test.jvm.arguments>
     <!-- C1 only: most suites end before C2 has paid off. -->
     <test.jit.level>1</test.jit.level>
+    <!-- Java ignores TMPDIR, so ./nodewright passes it here. -->
+    <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Test classes that run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
     <!-- Logback's configuration in tests. Its default logs everything. -->
@@ -133,6 +136,11 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-masking</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-isolation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

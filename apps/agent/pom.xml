@@ -20,6 +20,11 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-isolation</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -25,5 +25,9 @@
       <groupId>io.nodewright</groupId>
       <artifactId>nodewright-oci</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-isolation</artifactId>
+    </dependency>
   </dependencies>
 </project>

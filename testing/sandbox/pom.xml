@@ -32,6 +32,10 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-isolation</artifactId>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

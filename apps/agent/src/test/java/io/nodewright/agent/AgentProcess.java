@@ -43,6 +43,7 @@ final class AgentProcess implements AutoCloseable {
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().clear();
+    builder.environment().put("LANG", "C.UTF-8"); // Java needs it for non-ASCII paths
     builder.environment().putAll(env);
     return new AgentProcess(builder.start());
   }

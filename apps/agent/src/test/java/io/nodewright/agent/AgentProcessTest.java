@@ -223,12 +223,7 @@ class AgentProcessTest {
             + mount
             + " \"$0\" && exec \"$@\"";
     List<String> before = List.of("unshare", "--mount", "bash", "-c", script, copy);
-    Assumptions.assumeTrue(
-        new ProcessBuilder("unshare", "--mount", "mount", "-t", "tmpfs", "none", copy)
-                .start()
-                .waitFor()
-            == 0,
-        "needs permission to mount in a new mount namespace");
+    RootAssumptions.assumePrivileged();
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
     try (AgentProcess agent = AgentProcess.start(before, List.of(), host.env, arguments)) {
       return agent.awaitExit();

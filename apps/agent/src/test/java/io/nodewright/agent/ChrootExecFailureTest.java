@@ -6,12 +6,10 @@ import static io.nodewright.agent.StepJson.aStep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.agent.process.Capabilities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -26,8 +24,7 @@ class ChrootExecFailureTest {
   @Test
   @DisplayName("the agent explains why the first step of a run cannot be executed")
   void firstStepIsNoProgram(@TempDir Path directory) throws IOException, InterruptedException {
-    Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs CAP_SYS_CHROOT: run the tests as root");
+    RootAssumptions.assumePrivileged();
     TestHost host = new TestHost(directory).withChroot().script("a_check.sh", "true");
     Files.writeString(host.step("a"), "no program");
     host.config(aPackage().steps("apply", aStep("a")).steps("apply-check", aCheck()));

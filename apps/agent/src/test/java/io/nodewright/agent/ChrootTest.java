@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.agent.process.Capabilities;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,8 +34,7 @@ class ChrootTest {
 
   @BeforeEach
   void aHost() throws IOException, InterruptedException {
-    Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs CAP_SYS_CHROOT: run the tests as root");
+    RootAssumptions.assumePrivileged();
     host = changingRoot(new TestHost(directory));
     host.script("a.sh", "echo ran").script("a_check.sh", "true").config(anApplyPackage());
   }

@@ -3,11 +3,9 @@ package io.nodewright.agent;
 import static io.nodewright.agent.PackageJson.anApplyPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.nodewright.agent.process.Capabilities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -24,8 +22,7 @@ class OrphansTest {
   @Test
   @DisplayName("a step's orphaned processes are reaped")
   void reapsOrphans(@TempDir Path directory) throws IOException, InterruptedException {
-    Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs a new PID namespace: run the tests as root");
+    RootAssumptions.assumePrivileged();
     TestHost host = new TestHost(directory).config(anApplyPackage()).script("a_check.sh", "true");
     // The inner shell exits immediately, so `sleep` is reparented to PID 1.
     host.script(

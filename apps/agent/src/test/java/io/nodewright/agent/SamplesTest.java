@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.agent.process.Capabilities;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -47,14 +45,10 @@ class SamplesTest {
 
   @BeforeEach
   void aHost() throws IOException, InterruptedException {
-    Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs CAP_SYS_CHROOT: run the tests as root");
+    RootAssumptions.assumePrivileged();
     host = changingRoot(new TestHost(directory, COPY));
     Files.createDirectories(host.path("/proc"));
     Files.createSymbolicLink(host.path("/dev/fd"), Path.of("/proc/self/fd"));
-    Assumptions.assumeTrue(
-        new ProcessBuilder(withProc("true")).start().waitFor() == 0,
-        "needs permission to mount proc in a new mount namespace");
   }
 
   /// Installs the programs that the host needs for a chroot.

@@ -72,6 +72,7 @@ class OperatorStartTest {
             System.getProperty("java.class.path"),
             OperatorMain.class.getName());
     builder.environment().clear();
+    builder.environment().put("LANG", "C.UTF-8"); // Java needs it for non-ASCII paths
     builder.environment().putAll(environment);
     return builder.start();
   }

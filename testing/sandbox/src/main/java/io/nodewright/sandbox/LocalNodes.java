@@ -67,7 +67,7 @@ final class LocalNodes implements AutoCloseable {
     if (options.nodes() == 0) {
       return;
     }
-    UserNamespace userNamespace = UserNamespace.create();
+    UserNamespace userNamespace = UserNamespace.create(folder());
     users = userNamespace;
     List<NodeIdentity> identities = bootAll(userNamespace);
     heartbeats.add(identities);

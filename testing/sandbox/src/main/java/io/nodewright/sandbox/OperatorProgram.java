@@ -103,6 +103,7 @@ final class OperatorProgram {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().clear();
+    builder.environment().put("LANG", "C.UTF-8"); // Java needs it for non-ASCII paths
     builder.environment().putAll(environment);
     return builder;
   }

@@ -1,8 +1,7 @@
 package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.machine.UserNamespace;
-import java.io.IOException;
-import org.junit.jupiter.api.condition.OS;
+import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,20 +16,16 @@ public final class SandboxCondition implements ExecutionCondition {
         ? context
             .getRoot()
             .getStore(ExtensionContext.Namespace.GLOBAL)
-            .computeIfAbsent(SandboxCondition.class, _ -> probe(), ConditionEvaluationResult.class)
+            .computeIfAbsent(
+                SandboxCondition.class,
+                _ -> probe(Path.of(System.getProperty("java.io.tmpdir"))),
+                ConditionEvaluationResult.class)
         : ConditionEvaluationResult.enabled("needs no sandbox");
   }
 
-  private static ConditionEvaluationResult probe() {
-    if (!OS.LINUX.isCurrentOs()) {
-      return ConditionEvaluationResult.disabled("a sandbox needs Linux");
-    }
-    try (UserNamespace _ = UserNamespace.create()) {
-      return ConditionEvaluationResult.enabled("this machine can run a sandbox");
-    } catch (IOException e) {
-      return ConditionEvaluationResult.disabled("cannot set up a user namespace: " + e);
-    } catch (IllegalStateException e) {
-      return ConditionEvaluationResult.disabled(String.valueOf(e.getMessage()).replace('\n', ' '));
-    }
+  public static ConditionEvaluationResult probe(Path directory) {
+    return UserNamespace.problem(directory)
+        .map(problem -> ConditionEvaluationResult.disabled(problem.message()))
+        .orElse(ConditionEvaluationResult.enabled("this machine can run a sandbox"));
   }
 }

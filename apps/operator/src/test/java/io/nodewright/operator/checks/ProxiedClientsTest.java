@@ -72,6 +72,7 @@ class ProxiedClientsTest {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("log").toFile());
     clients.environment().clear();
+    clients.environment().put("LANG", "C.UTF-8"); // Java needs it for non-ASCII paths
     clients
         .environment()
         .putAll(

@@ -1,5 +1,9 @@
 package io.nodewright.packages.trial;
 
+import io.nodewright.isolation.IsolationProbe;
+import io.nodewright.isolation.IsolationProblem;
+import io.nodewright.isolation.IsolationScripts;
+import io.nodewright.isolation.UserNamespaceMapping;
 import io.nodewright.packages.ConfinedTree;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -10,11 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +53,10 @@ final class TrialHost implements AutoCloseable {
   /// @param seeds directories whose files are copied to the host first
   /// @throws IOException if this machine cannot create the namespaces or mounts
   static TrialHost start(Path work, List<Path> seeds) throws IOException {
+    Optional<IsolationProblem> problem = IsolationProbe.inUserNamespace(work);
+    if (problem.isPresent()) {
+      throw new IOException(problem.get().message());
+    }
     RootFileSystemSetup.populate(Files.createDirectories(work.resolve("host")));
     RootFileSystemSetup.populate(Files.createDirectories(work.resolve("container")));
     RootFileSystemSetup.installStubs(work.resolve("usr/upper/local/sbin"));
@@ -60,12 +68,7 @@ final class TrialHost implements AutoCloseable {
     copyNetworkSysctls(work.resolve("machine-net"));
     AgentCommand.installLauncher(work.resolve("container"));
     Path script = work.resolve("host.sh");
-    try (InputStream in = TrialHost.class.getResourceAsStream("host.sh")) {
-      if (in == null) {
-        throw new IllegalStateException("host.sh: not there");
-      }
-      Files.copy(in, script, StandardCopyOption.REPLACE_EXISTING);
-    }
+    Files.writeString(script, IsolationScripts.withMounts(TrialHost.class, "host.sh"));
     ProcessBuilder builder =
         new ProcessBuilder(command(script, work)).redirectError(work.resolve("errors").toFile());
     TrialHost host = new TrialHost(work, builder.start());
@@ -130,7 +133,7 @@ final class TrialHost implements AutoCloseable {
 
   private void awaitReady() throws IOException {
     try {
-      UserNamespaceMapping.map(process);
+      UserNamespaceMapping.widest().applyTo(process);
       send("go");
       String line = answer(UP_WITHIN);
       if (!line.equals("READY")) {
@@ -142,8 +145,7 @@ final class TrialHost implements AutoCloseable {
       String errors = Files.readString(work.resolve("errors")).strip();
       throw new IOException(
           "failed to start the trial host: "
-              + (errors.isEmpty() ? e.getMessage() : errors.lines().toList().getLast())
-              + (errors.isEmpty() ? "" : UserNamespaceMapping.advice()));
+              + (errors.isEmpty() ? e.getMessage() : errors.lines().toList().getLast()));
     }
   }
 

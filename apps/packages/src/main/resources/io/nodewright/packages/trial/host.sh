@@ -1,4 +1,5 @@
 # host.sh - sets up the disposable host of `package run` and the agent's container on it.
+# Uses the functions of mounts.sh.
 #
 # usage: host.sh WORK JAVA [SOURCE NAME]...
 #
@@ -17,38 +18,7 @@ umask 022
 work=$1 java=$2
 shift 2
 host=$work/host container=$work/container
-trap 'echo "setup failed at line $LINENO: $BASH_COMMAND" >&2' ERR
-
-# show SOURCE TARGET: bind-mounts a file or directory of this machine, read-only if possible. The
-# remount fails if the source's mount has locked flags.
-show() {
-  if [ -d "$1" ]; then
-    mkdir -p "$2"
-    mount --rbind "$1" "$2"
-  else
-    mkdir -p "${2%/*}"
-    : >"$2"
-    mount --bind "$1" "$2"
-  fi
-  mount -o remount,bind,ro "$2" 2>/dev/null || true
-}
-
-# Exposes only harmless devices.
-devices() {
-  local name
-  mkdir -p "$1/dev"
-  mount -t tmpfs -o mode=755 tmpfs "$1/dev"
-  for name in null zero full random urandom tty; do
-    : >"$1/dev/$name"
-    mount --bind "/dev/$name" "$1/dev/$name"
-  done
-  : >"$1/dev/kmsg"
-  mount --bind /dev/null "$1/dev/kmsg"
-  mkdir "$1/dev/shm"
-  mount -t tmpfs -o mode=1777 tmpfs "$1/dev/shm"
-  ln -s /proc/self/fd "$1/dev/fd"
-  for name in stdin:0 stdout:1 stderr:2; do ln -s "/proc/self/fd/${name#*:}" "$1/dev/${name%:*}"; done
-}
+trap 'echo "setup failed: $BASH_COMMAND" >&2' ERR
 
 # The kernel is shared with this machine, so /proc/sys and the usual settings in /sys are private copies.
 kernel() {
@@ -84,29 +54,15 @@ boot_loader() {
     sed -n "s/'//g; s/^linux [^ ]* //p" >"$work/cmdline"
 }
 
-mkdir -p "$work/sys" "$work/usr/upper" "$work/usr/work" "$host/usr" "$container/runs" "$container/root"
+mkdir -p "$work/sys" "$container/runs" "$container/root"
 mount --bind "$host" "$host"
-cd "$work" # mount options cannot contain commas or colons, so their paths are relative
-if [ ! -O /usr ]; then
-  # Without root, overlayfs cannot copy up the real root user's directories, so create the usual ones.
-  { find /usr /usr/local /usr/lib/{systemd,udev} -maxdepth 2 -type d -print0 2>/dev/null || true; } |
-    sed -z 's|^/usr|usr/upper|' | xargs -0 mkdir -p
-fi
-mount -t overlay overlay host/usr -o lowerdir=/usr,upperdir=usr/upper,workdir=usr/work,userxattr || {
-  if below=$(grep -om1 ' /usr/[^ ]*' /proc/self/mounts); then
-    echo "cannot overlay /usr because$below is a mount point; unmount it, or test the package in the sandbox" >&2
-  else
-    echo "$work is on a file system that does not support overlayfs; choose another directory with --work" >&2
-  fi
-  exit 1
-}
-cd - >/dev/null
-devices "$host"
+mount_usr "$work" ,userxattr
+mount_devices "$host"
 kernel "$host"
 boot_loader
 mount --bind "$container" "$container"
 show /usr "$container/usr"
-devices "$container"
+mount_devices "$container"
 kernel "$container"
 show "$java" "$container/opt/java"
 while [ $# -gt 0 ]; do
@@ -115,11 +71,7 @@ while [ $# -gt 0 ]; do
 done
 mount --bind "$work/runs" "$container/runs"
 mount --rbind "$host" "$container/root"
-cd "$container"
-mkdir -p run/computer
-pivot_root . run/computer
-cd /
-umount --lazy /run/computer
+enter_root "$container"
 hostname trial
 ip link set lo up 2>/dev/null || true
 trap - ERR

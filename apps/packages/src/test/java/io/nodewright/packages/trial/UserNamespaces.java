@@ -1,25 +1,20 @@
 package io.nodewright.packages.trial;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.nodewright.isolation.IsolationProbe;
+import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Skips a test on a machine that restricts user namespaces, as Ubuntu 24.04 does.
 public final class UserNamespaces implements ExecutionCondition {
+  private static final ConditionEvaluationResult RESULT =
+      IsolationProbe.inUserNamespace(Path.of(System.getProperty("java.io.tmpdir")))
+          .map(problem -> ConditionEvaluationResult.disabled(problem.message()))
+          .orElse(ConditionEvaluationResult.enabled("this machine can isolate a host"));
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    try {
-      Process probe =
-          new ProcessBuilder("unshare", "--user", "--map-root-user", "--mount", "true").start();
-      String error = new String(probe.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-      return probe.onExit().join().exitValue() == 0
-          ? ConditionEvaluationResult.enabled("user namespaces work")
-          : ConditionEvaluationResult.disabled("needs user namespaces: " + error.strip());
-    } catch (IOException e) {
-      return ConditionEvaluationResult.disabled("needs unshare: " + e.getMessage());
-    }
+    return RESULT;
   }
 }

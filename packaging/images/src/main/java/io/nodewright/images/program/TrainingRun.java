@@ -27,6 +27,7 @@ final class TrainingRun {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().clear();
+    builder.environment().put("LANG", "C.UTF-8"); // Java needs it for non-ASCII paths
     builder.environment().putAll(environment);
     return builder.start();
   }

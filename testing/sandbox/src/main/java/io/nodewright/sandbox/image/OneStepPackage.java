@@ -42,6 +42,7 @@ public record OneStepPackage(Path host) {
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     Map<String, String> environment = builder.environment();
     environment.clear();
+    environment.put("LANG", "C.UTF-8");
     environment.put("PATH", "/usr/bin:/bin");
     environment.put("COPY_RESOLV", "false");
     environment.put("SKYHOOK_RESOURCE_ID", "a-0-1_a_1.0.0");

@@ -1,13 +1,12 @@
 package io.nodewright.sandbox.machine;
 
+import io.nodewright.isolation.IsolationScripts;
 import io.nodewright.sandbox.process.ChildProcesses;
 import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.LogTail;
 import io.nodewright.sandbox.process.ProcessIdentity;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,14 +165,9 @@ public final class Machine implements AutoCloseable {
     return process.children().findFirst().map(ProcessHandle::pid).flatMap(ProcessIdentity::running);
   }
 
-  private static String script(String name) {
-    try (InputStream text = Machine.class.getResourceAsStream(name)) {
-      if (text == null) {
-        throw new IllegalStateException(name + ": not on the class path");
-      }
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static String script(String name) throws IOException {
+    return name.equals(BOOT_SCRIPT)
+        ? IsolationScripts.withMounts(Machine.class, name)
+        : IsolationScripts.read(Machine.class, name);
   }
 }

@@ -1,15 +1,15 @@
 package io.nodewright.sandbox.machine;
 
-import io.nodewright.sandbox.process.Await;
+import io.nodewright.isolation.IsolationProbe;
+import io.nodewright.isolation.IsolationProblem;
+import io.nodewright.isolation.UserNamespaceMapping;
 import io.nodewright.sandbox.process.ChildProcesses;
 import io.nodewright.sandbox.process.HostPrograms;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +21,6 @@ import org.slf4j.LoggerFactory;
 /// what an ordinary user does. If root cannot create a user namespace, the nodes run without one.
 public final class UserNamespace implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UserNamespace.class);
-  private static final String ALL_IDS = "0 0 4294967295";
-  private static final int LOG_BYTES = 500;
 
   private final Process holder;
   private final boolean own;
@@ -32,22 +30,28 @@ public final class UserNamespace implements AutoCloseable {
     this.own = own;
   }
 
-  /// Creates the namespace.
+  /// Why nodes cannot run in `directory`, with or without a user namespace; empty if they can.
+  public static Optional<IsolationProblem> problem(Path directory) {
+    return IsolationProbe.inUserNamespace(directory)
+        .filter(_ -> IsolationProbe.withoutUserNamespace(directory).isPresent());
+  }
+
+  /// Creates the namespace for the nodes in `directory`.
   ///
-  /// @throws IllegalStateException if the user is not root and may not create user namespaces; the
-  ///   message says how to enable them
-  public static UserNamespace create() throws IOException {
-    boolean root = isRoot();
-    Process holder = hold(List.of(HostPrograms.path("unshare"), "--user", "--"));
-    if (joins(holder)) {
-      map(holder.pid(), root && !"true".equals(System.getenv("NODEWRIGHT_SANDBOX_SINGLE_ID")));
+  /// @throws IllegalStateException if there is a [#problem]; the message has the remedy
+  public static UserNamespace create(Path directory) throws IOException {
+    Optional<IsolationProblem> problem = IsolationProbe.inUserNamespace(directory);
+    if (problem.isEmpty()) {
+      Process holder = hold(List.of(HostPrograms.path("unshare"), "--user", "--"));
+      boolean singleId = "true".equals(System.getenv("NODEWRIGHT_SANDBOX_SINGLE_ID"));
+      (singleId ? UserNamespaceMapping.SINGLE_ID : UserNamespaceMapping.widest()).applyTo(holder);
       return new UserNamespace(holder, true);
     }
-    String problem = errors(holder);
-    if (!root) {
-      throw new IllegalStateException(UserNamespaceDiagnosis.text(problem));
+    if (IsolationProbe.withoutUserNamespace(directory).isPresent()) {
+      throw new IllegalStateException(
+          problem.get().message() + "\nHollow nodes need no isolation: use --nodes 0 --hollow 3");
     }
-    LOG.atInfo().log("running nodes without a user namespace: {}", problem);
+    LOG.atInfo().log("running nodes without a user namespace: {}", problem.get().cause());
     return new UserNamespace(hold(List.of()), false);
   }
 
@@ -81,48 +85,5 @@ public final class UserNamespace implements AutoCloseable {
     List<String> command = new ArrayList<>(before);
     command.addAll(List.of(HostPrograms.path("sleep"), "infinity"));
     return ChildProcesses.start(new ProcessBuilder(command).redirectErrorStream(true));
-  }
-
-  /// Waits until `holder` is in a new user namespace. Returns false if it exited instead.
-  private static boolean joins(Process holder) {
-    String ours = namespace(ProcessHandle.current().pid(), "");
-    Await.until(
-        "the user namespace exists",
-        Duration.ofSeconds(10),
-        () -> !holder.isAlive() || !namespace(holder.pid(), ours).equals(ours));
-    return holder.isAlive();
-  }
-
-  private static String namespace(long pid, String otherwise) {
-    try {
-      return Files.readSymbolicLink(Path.of("/proc", Long.toString(pid), "ns/user")).toString();
-    } catch (IOException e) {
-      return otherwise;
-    }
-  }
-
-  private static void map(long pid, boolean allIds) throws IOException {
-    Path process = Path.of("/proc", Long.toString(pid));
-    if (allIds) {
-      Files.writeString(process.resolve("uid_map"), ALL_IDS);
-      Files.writeString(process.resolve("gid_map"), ALL_IDS);
-    } else {
-      Files.writeString(process.resolve("setgroups"), "deny");
-      Files.writeString(process.resolve("uid_map"), "0 %s 1".formatted(id("unix:uid")));
-      Files.writeString(process.resolve("gid_map"), "0 %s 1".formatted(id("unix:gid")));
-    }
-  }
-
-  private static boolean isRoot() throws IOException {
-    return id("unix:uid").equals("0");
-  }
-
-  private static String id(String attribute) throws IOException {
-    return String.valueOf(Files.getAttribute(Path.of("/proc/self"), attribute));
-  }
-
-  private static String errors(Process ended) throws IOException {
-    byte[] output = ended.getInputStream().readNBytes(LOG_BYTES);
-    return new String(output, StandardCharsets.UTF_8).strip();
   }
 }

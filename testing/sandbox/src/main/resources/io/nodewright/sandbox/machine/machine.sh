@@ -1,4 +1,4 @@
-# machine.sh - the init process (PID 1) of a sandbox node.
+# machine.sh - the init process (PID 1) of a sandbox node. Uses the functions of mounts.sh.
 #
 # usage: machine.sh NODE NAME IMAGES JDK XATTR
 #
@@ -17,77 +17,6 @@ umask 022
 node=$1 name=$2 images=$3 jdk=$4 xattr=$5
 host=$node/host
 shared=$host/run/sandbox # directories of the local machine that containers need
-
-# show SOURCE TARGET: bind-mounts a local directory read-only. The remount can fail if the source
-# mount has locked flags; the directory then keeps the source's mount options.
-show() {
-  mkdir -p "$2"
-  mount --rbind "$1" "$2"
-  mount -o remount,bind,ro "$2" 2>/dev/null || true
-}
-
-# Without root, overlayfs cannot copy up a directory that belongs to the real root user. Creating the
-# usual install locations in the upper layer makes them writable.
-prepare_upper() {
-  mkdir -p usr/upper/local/sbin
-  [ ! -O /usr ] || return 0
-  { find /usr /usr/local /usr/lib/{systemd,udev} -maxdepth 2 -type d -print0 2>/dev/null || true; } |
-    sed -z 's|^/usr|usr/upper|' | xargs -0 mkdir -p
-}
-
-# overlay DIR: makes /usr/DIR writable on the node. Paths are relative to the node's directory,
-# because mount options cannot contain commas or colons.
-overlay() {
-  local dir=$1 entry
-  mkdir -p "usr/upper$dir" "usr/work$dir"
-  if ! grep -qF " /usr$dir/" /proc/self/mounts; then
-    mount -t overlay overlay "host/usr$dir" \
-      -o "lowerdir=/usr$dir,upperdir=usr/upper$dir,workdir=usr/work$dir$xattr" && return
-    echo "cannot mount an overlay of /usr$dir. This needs Linux 5.11 or later, and $node must not be" \
-      "on overlayfs or NFS; set NODEWRIGHT_SANDBOX_DIR (for the demo, TMPDIR) to another file system" >&2
-    exit 1
-  fi
-  # A user namespace cannot overlay a directory that has mounts below it, as /usr has on WSL.
-  mount --bind "usr/upper$dir" "host/usr$dir"
-  for entry in "/usr$dir"/*; do
-    if [ -e "host$entry" ] && [ ! -d "host$entry" ] || [ -L "host$entry" ]; then
-      continue # from an earlier boot
-    elif [ -L "$entry" ]; then
-      cp -P "$entry" "host$entry"
-    elif [ -d "$entry" ]; then
-      overlay "${entry#/usr}"
-    else
-      ln -s "/run/sandbox$entry" "host$entry"
-    fi
-  done
-}
-
-mount_usr() {
-  cd "$node"
-  [ -d usr/upper ] || prepare_upper
-  overlay ''
-}
-
-# Exposes only harmless devices. Writes to /dev/kmsg are discarded.
-mount_devices() {
-  local device
-  mkdir -p "$host/dev"
-  mount -t tmpfs -o mode=755 tmpfs "$host/dev"
-  for device in null zero full random urandom tty; do
-    : >"$host/dev/$device"
-    mount --bind "/dev/$device" "$host/dev/$device"
-  done
-  : >"$host/dev/kmsg"
-  mount --bind /dev/null "$host/dev/kmsg"
-  mkdir "$host/dev/pts" "$host/dev/shm"
-  mount -t devpts -o newinstance,ptmxmode=0666,mode=620 devpts "$host/dev/pts" || true
-  mount -t tmpfs -o mode=1777 tmpfs "$host/dev/shm"
-  ln -s pts/ptmx "$host/dev/ptmx"
-  ln -s /proc/self/fd "$host/dev/fd"
-  ln -s /proc/self/fd/0 "$host/dev/stdin"
-  ln -s /proc/self/fd/1 "$host/dev/stdout"
-  ln -s /proc/self/fd/2 "$host/dev/stderr"
-}
 
 # The kernel is shared with the local machine, so the node gets a private copy of /proc/sys. Each
 # boot resets the copy to the local machine's values.
@@ -133,16 +62,6 @@ install_host_commands() {
   done
 }
 
-enter_root() {
-  cd "$host"
-  mkdir -p run/computer
-  pivot_root . run/computer
-  cd /
-  umount --lazy /run/computer
-  rmdir /run/computer
-  mount --make-rshared /
-}
-
 # Applies /etc/sysctl.d to the node's copy of /proc/sys, as systemd-sysctl does at boot.
 apply_sysctl_files() {
   local file line path setting='^[[:space:]]*-?([[:alnum:]_./-]+)[[:space:]]*=[[:space:]]*(.*)$'
@@ -178,15 +97,15 @@ await_orders() {
 
 mount --bind "$host" "$host"
 clear_run
-mount_usr
+mount_usr "$node" "$xattr"
 install_host_commands
-mount_devices
+mount_devices "$host"
 mount_kernel_settings
-show /usr "$shared/usr"
 show "$images" "$shared/images"
 show "$node/scripts" "$shared/scripts"
 show "$jdk" "$shared/jdk"
-enter_root
+enter_root "$host"
+mount --make-rshared /
 apply_boot_entry
 apply_sysctl_files
 hostname "$name"
