@@ -16,10 +16,32 @@ module() {
   dirname "${pom[0]#"$ROOT"/}"
 }
 
+# take_lock [-n]: locks descriptor 8; -n fails instead of waiting. macOS has Perl, but no flock command.
+take_lock() {
+  if command -v flock >/dev/null; then
+    flock "$@" 8
+  else
+    perl -MFcntl=:flock -e 'open LOCK, ">&=8" or die; exit !flock LOCK, LOCK_EX | (@ARGV ? LOCK_NB : 0)' -- "$@"
+  fi
+}
+
+# Waits for other builds of this checkout, and holds the lock until this shell exits. A command that the
+# holder starts, such as the demo of test --all, shares it.
+lock_checkout() {
+  [ "${NODEWRIGHT_LOCKED_CHECKOUT:-}" != "$ROOT" ] || return 0
+  mkdir -p "$ROOT/target"
+  exec 8>>"$ROOT/target/lock"
+  if ! take_lock -n; then
+    note 'waiting for another ./nodewright command, which is building or testing this checkout'
+    take_lock
+  fi
+  export NODEWRIGHT_LOCKED_CHECKOUT=$ROOT
+}
+
 # Every build begins here. A file that is edited during the build is newer than STARTED.
 start_build() {
-  MVN=$(find_maven)
-  mkdir -p "$ROOT/target"
+  lock_checkout
+  find_maven
   touch "$STARTED"
   # The jars of another version would be on the class path too.
   if [ "$(cat "$ROOT/target/version" 2>/dev/null)" != "$(product_version)" ]; then
@@ -55,9 +77,13 @@ mark_built() {
 }
 
 # build MODULE...: packages the modules and their dependencies, without tests or checks.
-build() {
+build() (
   local name stale=() log=$ROOT/target/build.log
-  for name; do up_to_date "$(module "$name")" || stale+=("$(module "$name")"); done
+  for name; do
+    up_to_date "$(module "$name")" && continue
+    lock_checkout # its holder may be building the same module
+    up_to_date "$(module "$name")" || stale+=("$(module "$name")")
+  done
   ((${#stale[@]})) || return 0
   start_build
   note 'building (log: target/build.log)'
@@ -67,7 +93,7 @@ build() {
     die 'the build failed; the full log is in target/build.log'
   fi
   mark_built "${stale[@]}"
-}
+)
 
 # checked_build ARGUMENT...: formats, compiles with static analysis, and runs tests. Call start_build first.
 checked_build() {
@@ -89,7 +115,7 @@ checked_build() {
   done
   "$JAVA_HOME/bin/javac" -d "$ROOT/target/tools" \
     "$ROOT/testing/architecture/src/test/java/io/nodewright/architecture/ReusedProcessorLoader.java"
-  maven --fail-at-end "${arguments[@]}" verify
+  maven --fail-at-end "-Dtest.tmpdir=${TMPDIR:-/tmp}" "${arguments[@]}" verify
 }
 
 # Builds the plugin archives and the chart archive in dist/.

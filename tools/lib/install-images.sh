@@ -6,8 +6,8 @@
 check_builder() {
   local answer
   if [ -z "$engine" ] && hash apt-get dpkg-deb 2>/dev/null; then
+    require openjdk maven
     find_jdk
-    find_maven >/dev/null
     return
   fi
   [[ $engine ]] || engine=$(command -v docker || command -v podman) || die 'building the images needs Docker or Podman, or else Debian or Ubuntu'

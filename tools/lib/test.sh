@@ -17,31 +17,18 @@ lint() (
 # The tiers, as JUnit tag expressions. The first is whatever the others leave, so every test is in exactly one.
 SECOND_TIER='(sandbox | host | extended) & !smoke & !slow'
 THIRD_TIER=slow
+BEYOND_JDK="sandbox | $SECOND_TIER | $THIRD_TIER"
 
 # Runs the checked build with the tests that the Maven arguments select. Sets TEST_STATUS,
 # or exits if they turn the tests off.
 run_tests() {
   start_build
   rm -rf "$ROOT"/*/*/target/surefire-reports
+  note 'building with static analysis, and running the tests (log: target/test.log)'
   TEST_STATUS=0
-  checked_build -Dsurefire.failIfNoSpecifiedTests=false "$@" || TEST_STATUS=$?
+  checked_build -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 | show_progress || TEST_STATUS=$?
+  ((TEST_STATUS == 0)) || show_build_errors
   if [[ " $* " =~ ' -D'(skipTests|maven.test.skip|quick)(=true)?' ' ]]; then exit "$TEST_STATUS"; fi
-}
-
-# finish RERUN-COMMAND [NOT-RUN...]: prints the results of run_tests, and exits.
-finish() {
-  local rerun=$1 status=$TEST_STATUS
-  shift
-  echo
-  "$ROOT/tools/slowest-tests" "$ROOT"
-  "$ROOT/tools/skipped-tests" "$ROOT" || status=1
-  if (($#)); then printf 'Not run: %s\n' "$@"; fi
-  if ((TEST_STATUS)); then
-    echo 'The run failed; see the errors above. Modules that depend on a failed module were not tested.'
-  fi
-  printf 'Finished in %d min %d s.\n' $((SECONDS / 60)) $((SECONDS % 60))
-  "$ROOT/tools/test-summary" "$ROOT" "./nodewright $rerun" || status=1
-  exit "$status"
 }
 
 NOT_SECOND='the other cluster, image, browser and upgrade tests, and the demo (./nodewright test --all)'
@@ -58,6 +45,7 @@ test_command() {
     esac
   done
   set -- ${arguments[@]+"${arguments[@]}"}
+  if ! has_pinned_tools && [[ $tiers == first ]]; then test_with_jdk_only "$@"; fi
   # A test that is named runs whether it is in the first tier or the second.
   if [[ " $*" == *' -Dtest='* && $tiers == first ]]; then
     run_tests "-Dexcluded.test.groups=$THIRD_TIER" "$@"
@@ -66,9 +54,13 @@ test_command() {
   "test_$tiers" "$@"
 }
 
+test_with_jdk_only() {
+  run_tier "$BEYOND_JDK" "$@"
+  finish test 'the linters and the first rollouts, which need x86-64 Linux' "$NOT_SECOND" "$NOT_THIRD"
+}
+
 test_first() {
   lint
-  note 'building with static analysis, and running the first tier of tests'
   # The operator starts too few times in this tier to repay the training of its AOT cache.
   # The nodes get an ordinary user's namespace even as root, so that CI tests that case too.
   NODEWRIGHT_TEST_AOT=false NODEWRIGHT_SANDBOX_SINGLE_ID=true run_tier "$SECOND_TIER | $THIRD_TIER" "$@"
@@ -102,7 +94,7 @@ run_demo() {
 }
 
 verify() {
-  run_tier "sandbox | $SECOND_TIER | $THIRD_TIER" "$@"
+  run_tier "$BEYOND_JDK" "$@"
   finish test 'the linters and the first rollouts (./nodewright test)' "$NOT_SECOND" "$NOT_THIRD"
 }
 
@@ -127,7 +119,7 @@ select_class() {
 # test_class CLASS[#METHOD] [MAVEN-ARGUMENT...]: the slow methods of a faster class run only if they are named.
 test_class() {
   select_class "$1"
-  if [[ $1 == *'#'* ]] || ! grep -q '^ \+@Tag("slow")' "${CLASS_FILES[@]}"; then
+  if [[ $1 == *'#'* ]] || ! grep -q '^  *@Tag("slow")' "${CLASS_FILES[@]}"; then
     run_tests -Dexcluded.test.groups= "${SELECTION[@]}" "${@:2}"
     finish test
   fi
@@ -136,7 +128,8 @@ test_class() {
 }
 
 # selected_tests MAVEN-ARGUMENT...: runs tests regardless of their tags, one class at a time.
-selected_tests() { run_tests -Dexcluded.test.groups= -Dtest.forks=1 "$@"; }
+# They take long and print measurements, so their output is shown.
+selected_tests() { WHOLE_OUTPUT=yes run_tests -Dexcluded.test.groups= -Dtest.forks=1 "$@"; }
 
 # slow [MODULE | CLASS[#METHOD]] [MAVEN-ARGUMENT...]
 slow() {

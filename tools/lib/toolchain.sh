@@ -6,36 +6,32 @@ provision() {
   local status=0
   "$ROOT/tools/conda-install" "$1" || status=$?
   ((status == 3)) || return "$status"
-  note "${1/openjdk/JDK 25} is missing or too old. Run this command, then try again in a new shell:"
-  if [ "$(uname -sm)" = 'Linux x86_64' ]; then
-    echo '  bash <(curl -fsSL https://micro.mamba.pm/install.sh)' >&2
-    echo 'It installs micromamba, with which ./nodewright installs its tools without root.' >&2
-  elif command -v brew >/dev/null; then
-    echo "  brew install ${1/openjdk/openjdk@25}" >&2
-  elif command -v dnf >/dev/null; then
-    echo "  sudo dnf install ${1/openjdk/java-25-openjdk-devel}" >&2
-  else
-    echo "  sudo apt-get install ${1/openjdk/openjdk-25-jdk}" >&2
-  fi
-  return 1
+  report_missing "$1"
 }
 
 is_jdk25() {
   [ -x "$1/bin/javac" ] && grep -qs '^JAVA_VERSION="25' "$1/release"
 }
 
-# Exports JAVA_HOME.
-find_jdk() {
+# Exports JAVA_HOME if the machine has a JDK 25.
+find_installed_jdk() {
   local candidate javac
   javac=$(command -v javac || true)
   for candidate in "${JAVA_HOME:-}" "${javac:+$(dirname "$(dirname "$(readlink -f "$javac")")")}" \
     /usr/lib/jvm/*25* /opt/*25* "$HOME"/.sdkman/candidates/java/25* "$HOME"/.jdks/*25* \
-    /Library/Java/JavaVirtualMachines/*25*/Contents/Home; do
+    {"$HOME",}/Library/Java/JavaVirtualMachines/*25*/Contents/Home \
+    {"${HOMEBREW_PREFIX:-/opt/homebrew}",/usr/local,/home/linuxbrew/.linuxbrew}/opt/openjdk{@25,}/libexec{/openjdk.jdk/Contents/Home,}; do
     if [ -n "$candidate" ] && is_jdk25 "$candidate"; then
       export JAVA_HOME=$candidate
       return
     fi
   done
+  return 1
+}
+
+# Exports JAVA_HOME.
+find_jdk() {
+  if find_installed_jdk; then return; fi
   JAVA_HOME=$(provision openjdk)/lib/jvm
   export JAVA_HOME
   trust_system_cas
@@ -51,13 +47,21 @@ trust_system_cas() {
   done
 }
 
-# Prints the path of Maven 3.8 or later.
+has_maven() { [[ $(cd / && mvn --batch-mode --version 2>/dev/null) =~ Maven\ (3\.([89]|[1-9][0-9])|4) ]]; }
+
+# Without unzip, ./mvnw downloads another archive than the one whose checksum is pinned.
+can_run_wrapper() { command -v unzip >/dev/null; }
+
+# Sets MVN to the path of Maven 3.8 or later.
+# shellcheck disable=SC2034 # for build.sh
 find_maven() {
-  local prefix
-  if [[ $(cd / && mvn --batch-mode --version 2>/dev/null) =~ Maven\ (3\.([89]|[1-9][0-9])|4) ]]; then
-    command -v mvn
+  export MAVEN_USER_HOME=${MAVEN_USER_HOME:-$XDG_CACHE_HOME/nodewright}
+  if has_maven; then
+    MVN=$(command -v mvn)
+  elif can_run_wrapper && "$ROOT/mvnw" --version >/dev/null; then
+    MVN=$ROOT/mvnw
   else
-    prefix=$(provision maven) && echo "$prefix/bin/mvn"
+    MVN=$(provision maven)/bin/mvn
   fi
 }
 

@@ -5,7 +5,7 @@ runs:
   using: composite
   steps:
     - shell: bash
-      run: apt-get install --yes bzip2 chromium chromium-driver curl iproute2 openssl procps xz-utils
+      run: apt-get install --yes bzip2 chromium chromium-driver curl iproute2 openssl procps python3-pip xz-utils
     - uses: actions/setup-java@v4
       with:
         distribution: temurin

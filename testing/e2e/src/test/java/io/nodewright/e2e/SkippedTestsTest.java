@@ -28,7 +28,7 @@ class SkippedTestsTest {
         "<skipped type=\"Aborted\"><![CDATA[Aborted: Assumption failed: needs root\n]]></skipped>"
       })
   void aSkipIsListedAndFailsOnlyInCi(String result) throws IOException {
-    assertTrue(check(result, "CI=").endsWith("1 example.HostTest: needs root\n"));
+    assertTrue(check(result, "CI=").endsWith("1 needs root\n      in HostTest\n"));
 
     IOException failure = assertThrows(IOException.class, () -> check(result, "CI=true"));
     assertTrue(failure.toString().contains("A skipped test is a failure in CI."));

@@ -38,10 +38,10 @@ class TestSummaryTest {
         """
         <testsuite name="example.HostTest" time="1">
           <testcase name="reads &quot;a&quot; &amp; b">
-            <failure message="no"/>
+            <failure message="expected: &lt;1&gt;" type="AssertionFailedError"/>
           </testcase>
           <testcase name="throws">
-            <error message="no"/>
+            <error type="java.io.EOFException"/>
           </testcase>
         </testsuite>
         """);
@@ -50,7 +50,9 @@ class TestSummaryTest {
         """
         Failed tests:
           HostTest: reads "a" & b
+            expected: <1>
           HostTest: throws
+            java.io.EOFException
         To run a class again:
           ./nodewright test HostTest
         0 passed, 2 failed, 0 skipped

@@ -48,10 +48,8 @@ final class GoBuild {
     Optional<Path> bin = new CondaPackage("go", "").install(environment);
     if (bin.isEmpty()) {
       throw new IOException(
-          """
-          cannot install %s: put Go 1.21 or later on the PATH, or on x86-64 install micromamba:
-            bash <(curl -fsSL https://micro.mamba.pm/install.sh)\
-          """
+          ("cannot install %s: put Go 1.21 or later on the PATH, or on x86-64 Linux a conda client"
+                  + " or Python 3.10 or later with pip")
               .formatted(program.name()));
     }
     return new GoBuild(bin.get().resolve("go").toString(), cache);

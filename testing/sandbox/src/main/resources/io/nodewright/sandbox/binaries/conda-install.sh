@@ -2,8 +2,9 @@
 # Installs one pinned conda-forge package into the user's cache and prints its prefix.
 # Both ./nodewright and the sandbox run this script.
 #
-# Usage: conda-install.sh PACKAGE [VERSION]
-# Exit status 3: there is no conda client, or the architecture has no pins.
+# Usage: conda-install.sh [--check] PACKAGE [VERSION]
+# --check only tests whether the package is installed or can be.
+# Exit status 3: there is neither a conda client nor Python with pip, or the platform has no pins.
 set -euo pipefail
 
 # Package, version, build and SHA-256 on linux-64.
@@ -32,27 +33,101 @@ prometheus 2.34.0 ha8f183a_0 8fa3d0b91d722c2e98ce9f74f497f9e5a7134f60cd9454766a8
 shellcheck 0.11.0 ha770c72_1 09335c4ce927c3c47ffbe4f13c18b21cc0bf7b661dba8f7caba699f9e9f26bf3
 '
 
+# Without a conda client, the conda organization's library installs the packages.
+RATTLER_VERSION=0.28.0
+RATTLER_SHA256=4f4ab1d34d5394e7ce130a86e59009c95ace4f5757d9c3af04de1351bcea47eb
+
 die() {
   printf 'nodewright: %s\n' "$*" >&2
   exit 1
 }
 
+check=
+if [ "$1" = --check ]; then check=yes && shift; fi
 pin=$(grep -m1 "^$1 ${2:+$2 }" <<<"$PINS") || die "no pinned conda package matches: $*"
 read -r package version build sha256 <<<"$pin"
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/nodewright/conda
 prefix=$cache/$package-$version
 
+# Only the JDK needs shared libraries. Maven's dependencies would add a second JDK.
+no_deps=--no-deps
+[ "$package" != openjdk ] || no_deps=
+
+# Shell integrations define the clients as functions and export these variables.
+find_client() {
+  type -P micromamba || type -P mamba || type -P conda || type -P "${MAMBA_EXE:-}" || type -P "${CONDA_EXE:-}"
+}
+
+# The first on the PATH may be too old, or a virtual environment without pip.
+find_python() {
+  local candidate
+  while IFS= read -r candidate; do
+    if (cd / && "$candidate" -c 'import pip, sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null); then
+      echo "$candidate"
+      return
+    fi
+  done < <(type -aP python3 python python3.{15..10})
+  return 1
+}
+
+create_with_client() {
+  # By default the clients keep their downloads, and a list of environments, in the home directory.
+  CONDA_PKGS_DIRS=${CONDA_PKGS_DIRS:-$cache/pkgs} CONDA_REGISTER_ENVS=false "$client" create --yes --prefix "$prefix" \
+    --override-channels --channel conda-forge ${no_deps:+"$no_deps"} "$package=$version=$build"
+}
+
+create_with_rattler() (
+  local library=$cache/py-rattler-$RATTLER_VERSION
+  cd / # Python imports from the working directory, and pyenv chooses a version by it
+  if [ ! -d "$library" ]; then
+    rm -rf "$library.new"
+    echo "py-rattler==$RATTLER_VERSION --hash=sha256:$RATTLER_SHA256" >"$library.txt"
+    # The user's index and proxy apply, but not the settings that conflict with --target.
+    PIP_REQUIRE_VIRTUALENV=false "$python" -m pip install --no-user --no-input --no-cache-dir --no-deps \
+      --only-binary :all: --require-hashes --requirement "$library.txt" --target "$library.new" || exit
+    mv "$library.new" "$library"
+  fi
+  "$python" -I - "$library" "$cache/rattler" "$prefix" "$package ==$version $build" "$no_deps" <<'PYTHON'
+import asyncio, os, pathlib, sys
+
+library, cache, prefix, spec, no_deps = sys.argv[1:]
+sys.path.insert(0, library)
+import rattler
+
+async def create():
+    alias = os.environ.get("CONDA_CHANNEL_ALIAS", "").rstrip("/")
+    channels = [alias + "/conda-forge" if alias else "conda-forge"]
+    platforms = ["linux-64", "noarch"]
+    client = rattler.Client.default_client()
+    gateway = rattler.Gateway(pathlib.Path(cache, "index"), client=client)
+    if no_deps:
+        records = sum(await gateway.query(channels, platforms, [spec], recursive=False), [])
+    else:
+        machine = rattler.VirtualPackage.detect()
+        records = await rattler.solve(channels, [spec], gateway, platforms, virtual_packages=machine)
+    if not records:
+        raise LookupError("the channel has no " + spec)
+    await rattler.install(records, prefix, pathlib.Path(cache, "pkgs"), show_progress=False, client=client)
+
+# The library's threads can outlive the interpreter and crash it, so skip its shutdown.
+try:
+    asyncio.run(create())
+except Exception as error:
+    print(error, file=sys.stderr, flush=True)
+    os._exit(1)
+os._exit(0)
+PYTHON
+)
+
 install() {
-  local client=$1 options=(--yes --prefix "$prefix" --override-channels --channel conda-forge)
-  # Only the JDK needs shared libraries. Maven's dependencies would add a second JDK.
-  [ "$package" = openjdk ] || options+=(--no-deps)
+  local create=create_with_client
+  [ -n "$client" ] || create=create_with_rattler
   printf 'nodewright: installing %s %s from conda-forge\n' "$package" "$version" >&2
   rm -rf "$prefix"
-  # By default the clients keep their downloads, and a list of environments, in the home directory.
-  export CONDA_PKGS_DIRS=${CONDA_PKGS_DIRS:-$cache/pkgs} CONDA_REGISTER_ENVS=false
-  if ! "$client" create "${options[@]}" "$package=$version=$build" >"$prefix.log" 2>&1; then
+  if ! "$create" >"$prefix.log" 2>&1; then
     tail -n 10 "$prefix.log" >&2
-    die "$client could not install $package $version; check the network and try again (log: $prefix.log)"
+    die "${client:-$python} could not install $package $version; check the network and the free disk space," \
+      "and try again (log: $prefix.log)"
   fi
   # The client checks the download against the channel's index; this checks the index against the pin.
   if ! grep -qs "\"sha256\": *\"$sha256\"" "$prefix/conda-meta/$package-$version-$build.json"; then
@@ -64,12 +139,11 @@ install() {
 
 if [ ! -f "$prefix/.verified" ]; then
   [ "$(uname -sm)" = 'Linux x86_64' ] || exit 3
-  # Shell integrations define the clients as functions and export these variables.
-  client=$(type -P micromamba || type -P mamba || type -P conda || echo "${MAMBA_EXE:-${CONDA_EXE:-}}")
-  [ -n "$client" ] || exit 3
+  client=$(find_client) || python=$(find_python) || exit 3
+  [ -z "$check" ] || exit 0
   mkdir -p "$cache"
   exec 9>"$cache/.lock"
   flock 9
-  [ -f "$prefix/.verified" ] || install "$client"
+  [ -f "$prefix/.verified" ] || install
 fi
 echo "$prefix"

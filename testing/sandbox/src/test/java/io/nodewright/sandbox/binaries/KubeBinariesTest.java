@@ -52,7 +52,7 @@ class KubeBinariesTest {
     IOException error = assertThrows(IOException.class, this::provideKubectl);
 
     assertTrue(error.toString().contains("cannot install kubectl"), error::toString);
-    assertTrue(error.toString().contains("micro.mamba.pm/install.sh"), error::toString);
+    assertTrue(error.toString().contains("Python 3.10 or later with pip"), error::toString);
   }
 
   @ParameterizedTest
