@@ -102,7 +102,10 @@ record Suite(
       case FULL_NODES ->
           phases.run(
               "full nodes",
-              () -> new FullNodesScenario(cluster, project.resolve("README.md")).run());
+              () ->
+                  new FullNodesScenario(
+                          cluster, project.resolve("samples/resources/kernel-tune.yaml"))
+                      .run());
       case HOST_REVERTS -> {
         try (GuestNode guest = cluster.addGuest(project, cache, images)) {
           phases.run("host reverts", new HostRevertsScenario(cluster, install, guest)::run);

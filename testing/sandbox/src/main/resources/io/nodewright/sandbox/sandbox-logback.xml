@@ -9,6 +9,7 @@
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR" />
   <logger name="io.fabric8.kubernetes.client.dsl.internal.AbstractWatchManager" level="ERROR" />
   <logger name="io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl" level="ERROR" />
+  <logger name="io.nodewright.sandbox.machine" level="${nodewright.hosts.log:-INFO}"/>
   <root level="INFO">
     <appender-ref ref="stderr" />
   </root>

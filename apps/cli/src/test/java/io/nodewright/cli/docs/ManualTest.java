@@ -51,6 +51,16 @@ class ManualTest {
   }
 
   @Test
+  void theReadmeShowsTheFileThatTheDemoRuns() {
+    String example =
+        MarkdownPage.read(MarkdownPage.ROOT.resolve("samples/resources/kernel-tune.yaml"));
+
+    assertTrue(
+        MarkdownPage.read(MarkdownPage.ROOT.resolve("README.md"))
+            .contains("```yaml\n" + example + "```"));
+  }
+
+  @Test
   void everyPageIsLinked() {
     List<Path> linked =
         MarkdownPage.all().stream()

@@ -60,8 +60,7 @@ record OperatorBuild(String name, Path root) {
             .filter(line -> line.startsWith("host "))
             .toList()
             .getLast();
-    return Files.readString(SourceCheckout.root().resolve("README.md"))
-        .replaceFirst("(?s).*?```yaml(.*?)```.*", "$1")
+    return Files.readString(SourceCheckout.root().resolve("samples/resources/kernel-tune.yaml"))
         .replaceFirst(" name: .*", " name: " + nodeWright)
         .replaceFirst(" version: .*", " version: " + host.split(" +", -1)[1]);
   }

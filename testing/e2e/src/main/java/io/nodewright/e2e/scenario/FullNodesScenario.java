@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 
 /// Runs the README's example, and then an edit that needs no reboot, on nodes whose workloads have
 /// taken all CPU, all memory or all pod slots.
-public record FullNodesScenario(RealCluster cluster, Path readme) {
+public record FullNodesScenario(RealCluster cluster, Path manifest) {
   private static final String NAME = "kernel-tune";
   private static final List<String> RESOURCES = List.of("pods", "cpu", "memory");
   private static final Duration TIMEOUT = Duration.ofMinutes(12);
 
   /// Runs the scenario and returns a one-line summary.
   public String run() throws IOException {
-    String example = Files.readString(readme).replaceFirst("(?s).*?```yaml(.*?)```.*", "$1");
+    String example = Files.readString(manifest);
     List<String> before = bootIds();
     rollOut(example, 10);
     List<String> booted = bootIds();

@@ -26,10 +26,7 @@ public record InstallScenario(RealCluster cluster, HelmRelease release, Path pro
         pods.equals(operatorPods()), "a repeated install restarted the operator");
 
     List<NodeFileChanges> before = files();
-    String example =
-        Files.readString(project.resolve("README.md"))
-            .replaceFirst("(?s).*?```yaml(.*?)```.*", "$1");
-    Path manifest = Files.writeString(cluster.folder().resolve("example.yaml"), example);
+    Path manifest = project.resolve("samples/resources/kernel-tune.yaml");
     command("kubectl", "label", "nodes", "--all", "pool=gpu");
     command("kubectl", "apply", "--warnings-as-errors", "--filename=" + manifest);
     new NodeWrightClient(cluster).awaitComplete(NAME);

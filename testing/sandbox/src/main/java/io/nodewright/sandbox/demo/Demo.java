@@ -2,168 +2,176 @@ package io.nodewright.sandbox.demo;
 
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.engine.Engine;
-import io.nodewright.engine.snapshot.EngineSettings;
-import io.nodewright.engine.snapshot.FleetSnapshot;
-import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
-import io.nodewright.sandbox.ChartRelease;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.WaitSummary;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.sandbox.SandboxNode;
-import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.process.ShutdownSignal;
 import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/// A rollout of the library's `host` package in a temporary sandbox.
-final class Demo implements AutoCloseable {
+/// The demo's three steps: a rollout, a bad edit, and its undo.
+final class Demo {
+  static final String NODE_WRIGHT = "kernel-tune";
+  static final String ARGUMENT = "iommu=pt";
+  static final String SYSCTL = "vm.swappiness";
+  static final String SYSCTL_VALUE = "10";
+  static final String TYPO = "vm.swapiness";
 
-  static final String NODE_WRIGHT = "host-tuning";
+  private static final String MANIFEST = "samples/resources/kernel-tune.yaml";
+  private static final Duration POLL = Duration.ofMillis(400);
+  private static final Duration TRAINING = Duration.ofSeconds(3);
 
-  private static final String MANIFEST = "samples/resources/host-tuning.yaml";
-  private static final Duration POLL = Duration.ofMillis(500);
-
-  /// Files that must exist on every host after the rollout.
-  private static final List<String> HOST_FILES =
-      List.of(
-          "/etc/security/limits.d/zz-nodewright-host-tuning_tuning.conf",
-          "/etc/sysctl.d/zz-nodewright-host-tuning_tuning.conf",
-          "/etc/motd.d/50-nodewright-motd");
-
-  private static final Logger LOG = LoggerFactory.getLogger(Demo.class);
-
+  private final PrintStream out = System.out;
   private final Sandbox sandbox;
   private final OperatorProcess operator;
-  private final int nodes;
-  private final FleetSnapshotReader fleet;
-  private final Engine engine = new Engine();
+  private final Duration timeout;
+  private final ShutdownSignal shutdown;
+  private final DemoWorkloads workloads;
+  private final ClusterChanges changes;
+  private Instant deadline = Instant.MAX;
 
-  private Demo(Sandbox sandbox, OperatorProcess operator, int nodes, EngineSettings settings) {
+  /// @param timeout the limit for each step
+  Demo(Sandbox sandbox, OperatorProcess operator, Duration timeout, ShutdownSignal shutdown) {
     this.sandbox = sandbox;
     this.operator = operator;
-    this.nodes = nodes;
-    this.fleet = new FleetSnapshotReader(sandbox.client(), OperatorProcess.NAMESPACE, settings);
+    this.timeout = timeout;
+    this.shutdown = shutdown;
+    this.workloads = new DemoWorkloads(sandbox);
+    this.changes = new ClusterChanges(sandbox);
   }
 
-  /// Starts the sandbox and the operator, and applies the resource.
-  static Demo start(SandboxOptions options, Screen screen) throws IOException {
-    Path project = SourceCheckout.root();
-    screen.println(
-        "Starting a %d-node Kubernetes %s cluster"
-            .formatted(options.nodes(), options.kubernetes()));
-    Sandbox sandbox = Sandbox.start(options);
-    try {
-      sandbox.faults().delayPodStatus(Duration.ofSeconds(2)); // merges most pod status writes
-      screen.println("Installing the Helm chart");
-      ChartRelease release = ChartRelease.install(sandbox, List.of());
-      DashboardProcess.start(sandbox).ifPresent(address -> screen.println("Dashboard: " + address));
-      screen.println("Starting the operator");
-      OperatorProcess operator = release.startOperator();
-      screen.println(
-          "Applying " + MANIFEST + ": sysctls, a limit and a file, three nodes at a time");
-      sandbox.apply(Files.readString(project.resolve(MANIFEST)));
-      return new Demo(
-          sandbox,
-          operator,
-          options.nodes(),
-          EngineSettings.standard(release.agentImage(), EngineSettings.API_LEVEL));
-    } catch (IOException | RuntimeException e) {
-      sandbox.close();
-      throw e;
+  /// Runs the steps and prints what happens.
+  ///
+  /// @throws IllegalStateException if a step times out or has another result than it should
+  void run(DemoNodes nodes) throws IOException, InterruptedException {
+    String example = Files.readString(SourceCheckout.root().resolve(MANIFEST));
+    String revision = rollOut(example, nodes);
+    breakIt(example, nodes);
+    undo(example, revision);
+  }
+
+  private String rollOut(String example, DemoNodes nodes) throws InterruptedException {
+    begin("1. Roll out a sysctl and a kernel argument: kubectl apply -f " + MANIFEST);
+    await(_ -> workloads.isTraining() && workloads.readyWebPods().size() == nodes.names().size());
+    changes.poll(PublishedStatus.NONE);
+    print("The nodes run web pods, and %s also runs a training pod.".formatted(nodes.training()));
+    if (!nodes.withArgument().isEmpty()) {
+      print(
+          "Already booted with %s: %s."
+              .formatted(ARGUMENT, String.join(", ", nodes.withArgument())));
     }
+    sandbox.apply(example);
+    protectedPodWait(awaitWithoutFailure(status -> protectedPodWait(status).isPresent()))
+        .ifPresent(wait -> print(describe(wait)));
+    Thread.sleep(TRAINING);
+    check(workloads.isTraining(), "the training pod was interrupted");
+    print(nodes.training() + ": the training run ends");
+    workloads.endTraining();
+    PublishedStatus done = awaitWithoutFailure(this::finished);
+    print(done.completeNodes() + " nodes are complete.");
+    return done.rollout().revisionId();
   }
 
-  Path kubeconfig() {
-    return sandbox.kubeconfig();
+  private void breakIt(String example, DemoNodes nodes) throws InterruptedException {
+    begin("2. Apply a bad edit: %s is misspelled as %s".formatted(SYSCTL, TYPO));
+    sandbox.apply(example.replace(SYSCTL, TYPO));
+    PublishedStatus stopped =
+        await(status -> stopped(status) && !status.nodeStatus().containsValue(Status.IN_PROGRESS));
+    stopped.waits().stream().limit(1).forEach(wait -> print(describe(wait.first())));
+    int reached = Collections.frequency(stopped.nodeStatus().values(), Status.ERRORING);
+    int total = nodes.names().size();
+    check(reached <= Math.max(1, total / 10), "the bad edit reached more nodes than the budget");
+    print("The rollout stopped after %d/%d nodes.".formatted(reached, total));
   }
 
-  /// Shows the rollout until it ends, and returns what went wrong, if anything.
-  Optional<String> watch(Screen screen, Duration timeout, ShutdownSignal shutdown)
+  private void undo(String example, String revision) throws IOException, InterruptedException {
+    Optional<DemoPlugin> plugin = DemoPlugin.find(sandbox);
+    if (plugin.isPresent()) {
+      begin("3. Undo it: kubectl nodewright rollout undo " + NODE_WRIGHT);
+      plugin.get().undo(NODE_WRIGHT);
+    } else {
+      begin("3. Undo it: kubectl apply -f " + MANIFEST);
+      sandbox.apply(example);
+    }
+    PublishedStatus done =
+        await(status -> status.rollout().revisionId().equals(revision) && finished(status));
+    print(done.completeNodes() + " nodes are complete, and none is cordoned.");
+  }
+
+  private void begin(String step) {
+    out.printf("%n%s%n", step);
+    deadline = Instant.now().plus(timeout);
+  }
+
+  private void print(String line) {
+    out.println("   " + line);
+  }
+
+  private PublishedStatus awaitWithoutFailure(Predicate<PublishedStatus> condition)
       throws InterruptedException {
-    Instant deadline = Instant.now().plus(timeout);
-    while (!shutdown.received() && operator.alive()) {
+    PublishedStatus status = await(condition.or(Demo::stopped));
+    check(!stopped(status), "a package failed" + waits(status));
+    return status;
+  }
+
+  private PublishedStatus await(Predicate<PublishedStatus> condition) throws InterruptedException {
+    while (true) {
+      check(!shutdown.received() && operator.alive(), "the operator exited");
+      NodeWright stored = sandbox.client().resources(NodeWright.class).withName(NODE_WRIGHT).get();
       PublishedStatus status =
-          NodeWrightViews.of(
-                  sandbox.client().resources(NodeWright.class).withName(NODE_WRIGHT).require())
-              .status();
-      screen.progress(
-          Collections.frequency(status.nodeStatus().values(), Status.COMPLETE), nodes, this::table);
-      if (status.status() == Status.COMPLETE) {
-        List<String> missing = missingFiles();
-        return missing.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                "The rollout completed, but files are missing: " + String.join(", ", missing));
+          stored == null ? PublishedStatus.NONE : NodeWrightViews.of(stored).status();
+      changes.poll(status).forEach(this::print);
+      if (condition.test(status)) {
+        return status;
       }
-      if (status.status() == Status.ERRORING) {
-        return Optional.of("A package failed.");
-      }
-      if (Instant.now().isAfter(deadline)) {
-        return Optional.of(
-            "The rollout timed out after %ds; raise --timeout to wait longer."
-                .formatted(timeout.toSeconds()));
-      }
+      check(
+          Instant.now().isBefore(deadline),
+          "the rollout timed out after %ds; raise --timeout to wait longer%s"
+              .formatted(timeout.toSeconds(), waits(status)));
       Thread.sleep(POLL);
     }
-    return Optional.of("The operator exited.");
   }
 
-  List<String> table() {
-    FleetSnapshot seen = fleet.read();
-    NodeWrightView view = Objects.requireNonNull(seen.nodeWrights().get(NODE_WRIGHT));
-    return RolloutTable.of(seen, view, engine.decide(seen, NODE_WRIGHT, Instant.now())).lines();
+  private boolean finished(PublishedStatus status) {
+    return status.status() == Status.COMPLETE && !changes.anyCordoned();
   }
 
-  /// Files that a host should have after the rollout and does not, as `node: path`.
-  private List<String> missingFiles() {
-    List<String> missing = new ArrayList<>();
-    for (int i = 0; i < nodes; i++) {
-      SandboxNode node = sandbox.node("node-" + i);
-      for (String path : HOST_FILES) {
-        if (!Files.isRegularFile(node.file(path))) {
-          missing.add(node.name() + ": " + path);
-        }
-      }
+  private static boolean stopped(PublishedStatus status) {
+    return status.trueCondition(RolloutStatus.STOPPED).isPresent();
+  }
+
+  private static Optional<Verdict> protectedPodWait(PublishedStatus status) {
+    return status.waits().stream()
+        .map(WaitSummary::first)
+        .filter(wait -> wait.reason() == Verdict.Reason.WAITS_FOR_PROTECTED_PODS)
+        .findFirst();
+  }
+
+  private static String waits(PublishedStatus status) {
+    return status.waits().stream()
+        .map(wait -> "\n" + describe(wait.first()))
+        .collect(Collectors.joining());
+  }
+
+  private static String describe(Verdict wait) {
+    return wait.node() + ": " + wait.message();
+  }
+
+  private static void check(boolean condition, String failure) {
+    if (!condition) {
+      throw new IllegalStateException(failure);
     }
-    return missing;
-  }
-
-  /// The node's root directory on the local machine.
-  Path hostOf(String node) {
-    return sandbox.node(node).root();
-  }
-
-  /// Creates the operator's AOT cache in the background, so that the next demo starts faster. A
-  /// failure is harmless.
-  void prepareNext() {
-    Thread.ofVirtual()
-        .name("prepare-next")
-        .start(
-            () -> {
-              try {
-                operator.trainStarts();
-              } catch (IOException e) {
-                LOG.debug("failed to create the operator's AOT cache", e);
-              }
-            });
-  }
-
-  @Override
-  public void close() {
-    operator.kill(); // the cluster stops too, so the lease need not be released
-    sandbox.close();
   }
 }

@@ -1,5 +1,5 @@
-/// `./nodewright demo`: runs a rollout in a sandbox and shows its progress. The wait reasons come
-/// from running the engine on the cluster's state, as the operator does.
+/// `./nodewright demo`: rolls the README's example out in a sandbox, then stops and undoes a bad
+/// edit. It reports what it observes in the cluster and on the hosts.
 @NullMarked
 package io.nodewright.sandbox.demo;
 

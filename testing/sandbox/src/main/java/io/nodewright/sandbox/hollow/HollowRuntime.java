@@ -40,14 +40,13 @@ public final class HollowRuntime implements ContainerRuntime {
     return true;
   }
 
-  /// The container's termination message. A hollow host has no drift, and needs no optional
-  /// interrupt.
-  private static String report(Container container) {
+  /// The container's termination message. A hollow host has no drift.
+  private String report(Pod pod, Container container) {
     String mode = NullDefaults.list(container.getArgs()).stream().findFirst().orElse("");
     if (mode.equals("needs-interrupt")
         || NullDefaults.list(container.getEnv()).stream()
             .anyMatch(each -> each.getName().equals(JobLayout.ASK_INTERRUPT))) {
-      return "result=live";
+      return rule.needsInterrupt(pod) ? "result=interrupt" : "result=live";
     }
     return mode.equals("recheck") ? "result=clean" : "";
   }
@@ -64,7 +63,7 @@ public final class HollowRuntime implements ContainerRuntime {
       HollowStep step = rule.of(pod, container, attempt);
       String id =
           "hollow://%s/%s/%d".formatted(pod.getMetadata().getUid(), container.getName(), attempt);
-      return new StartOutcome.Started(new HollowContainer(id, step, report(container)));
+      return new StartOutcome.Started(new HollowContainer(id, step, report(pod, container)));
     }
 
     @Override

@@ -15,6 +15,11 @@ public record HollowStep(Duration takes, int exitCode) {
     ///
     /// @param attempt how many times this container has run before in this pod
     HollowStep of(Pod pod, Container container, int attempt);
+
+    /// The answer of a package that is asked whether its optional interrupt is needed.
+    default boolean needsInterrupt(Pod pod) {
+      return false;
+    }
   }
 
   /// A rule under which init containers succeed after the duration `each`, and others immediately.

@@ -7,7 +7,6 @@ import io.nodewright.api.Keys;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.status.Status;
-import io.nodewright.sandbox.demo.FleetSnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

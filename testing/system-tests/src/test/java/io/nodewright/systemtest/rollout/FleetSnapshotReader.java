@@ -1,4 +1,4 @@
-package io.nodewright.sandbox.demo;
+package io.nodewright.systemtest.rollout;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.Keys;
@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Lists the objects of a small cluster and builds the snapshot that the engine takes as input.
-public final class FleetSnapshotReader {
+final class FleetSnapshotReader {
 
   private final KubernetesClient client;
   private final String namespace;
@@ -32,14 +32,14 @@ public final class FleetSnapshotReader {
   private final NodeViews nodeViews = new NodeViews();
 
   /// @param settings must match the operator's settings
-  public FleetSnapshotReader(KubernetesClient client, String namespace, EngineSettings settings) {
+  FleetSnapshotReader(KubernetesClient client, String namespace, EngineSettings settings) {
     this.client = client;
     this.namespace = namespace;
     this.settings = settings;
   }
 
   /// Reads the current state from the API server.
-  public FleetSnapshot read() {
+  FleetSnapshot read() {
     SortedMap<String, NodeView> nodes = new TreeMap<>();
     client
         .nodes()
