@@ -1,4 +1,5 @@
 package io.nodewright.agent;
+import io.nodewright.agent.process.Capabilities;
 
 import static io.nodewright.agent.PackageJson.aCheck;
 import static io.nodewright.agent.PackageJson.aPackage;
@@ -162,6 +163,9 @@ class AgentProcessTest {
   @Test
   @DisplayName("the time zone and locale do not affect file names or numbers")
   void oddLocale() throws IOException, InterruptedException {
+    String paths = System.getProperty("java.home") + System.getProperty("java.class.path") + host.root;
+    Assumptions.assumeTrue(
+        paths.matches("\\p{ASCII}*"), "in the POSIX locale, Java starts only from ASCII paths");
     host.set("TZ", "Pacific/Kiritimati").set("LANG", "ar_EG").set("LC_ALL", "POSIX");
     host.set("X_NAME", "é日");
     host.script("a.sh", "printf '%s' \"$X_NAME|$1\"");
@@ -195,7 +199,7 @@ class AgentProcessTest {
         Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to drop the capability");
     host.env.remove("NODEWRIGHT_AGENT_ROOT_MODE");
     List<String> drop =
-        List.of("setpriv", "--bounding-set=-sys_chroot", "--inh-caps=-sys_chroot", "--");
+        Capabilities.mayChangeRoot() ? List.of("setpriv", "--bounding-set=-sys_chroot", "--inh-caps=-sys_chroot", "--") : List.of();
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
     List<String> before = host.snapshot();
     try (AgentProcess agent = AgentProcess.start(drop, List.of(), host.env, arguments)) {
