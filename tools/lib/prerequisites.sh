@@ -15,10 +15,8 @@ check_prerequisites() {
       ;;
     test) if has_pinned_tools && ! is_test_class "${2:-}"; then needs+=(shellcheck actionlint "${cluster[@]}"); fi ;;
   esac
-  if [[ $1 == demo || $1 == test ]]; then
-    check_c_library "$@"
-    check_directories
-  fi
+  if [[ $1 == demo || $1 == test ]]; then check_c_library "$@"; fi
+  if [[ $1 == demo || $1 == test || $1 == lint ]]; then check_directories; fi
   require "${needs[@]}"
 }
 
@@ -32,14 +30,24 @@ check_c_library() {
       "docker run --rm -it --volume \"\$PWD:/src\" --workdir /src python:3 ./nodewright $*"
 }
 
-is_writable() { mkdir -p "$1" 2>/dev/null && [ -w "$1" ]; }
+# check_directory DIRECTORY MEGABYTES REMEDY
+check_directory() {
+  local free
+  { mkdir -p "$1" 2>/dev/null && [ -w "$1" ]; } || die "cannot write to $1; $3"
+  [[ $(df -Pk "$1" 2>/dev/null) =~ ([0-9]+)\ +[0-9]+% ]] || return 0
+  free=$((BASH_REMATCH[1] / 1024))
+  ((free >= $2)) || die "$1 has $free MB free, and needs $2 MB; free some space, or $3"
+}
 
 check_directories() {
-  [[ $ROOT$XDG_CACHE_HOME != *:* ]] || die "a Java class path cannot contain a colon; move the checkout ($ROOT) or XDG_CACHE_HOME"
-  is_writable "$ROOT/target" || die "cannot write to $ROOT/target; use a checkout that belongs to you"
-  is_writable "$XDG_CACHE_HOME/nodewright" ||
-    refuse "cannot write to the cache in $XDG_CACHE_HOME. Choose another directory:" "export XDG_CACHE_HOME=$(printf %q "$ROOT/target/cache")"
-  [ -w "${TMPDIR:-/tmp}" ] || die "cannot write to ${TMPDIR:-/tmp}; set TMPDIR to a writable directory"
+  local cache=$XDG_CACHE_HOME/nodewright downloads=2000 remedy='set XDG_CACHE_HOME to another directory'
+  [[ $ROOT$cache != *:* ]] || die "a Java class path cannot contain a colon; move the checkout ($ROOT), or $remedy"
+  [ ! -d "$cache/conda" ] || downloads=200
+  check_directory "$ROOT/target" 400 'move the checkout'
+  check_directory "${TMPDIR:-/tmp}" 400 'set TMPDIR to another directory'
+  check_directory "$cache" "$downloads" "$remedy"
+  touch "$cache/.executable" && chmod +x "$cache/.executable"
+  [ -x "$cache/.executable" ] || die "$cache is mounted noexec; $remedy"
 }
 
 # require NAME...: exits unless each program or conda package is present or can be installed.

@@ -45,6 +45,8 @@ finish() {
   if (($#)); then printf 'Not run: %s\n' "$@"; fi
   if ((TEST_STATUS)); then
     echo 'The run failed; target/test.log has the details. Modules that depend on a failed module were not tested.'
+  elif [[ $slowest != *$'\n'* ]]; then
+    echo 'No test matches the selection; check the names of the class and the method.'
   fi
   printf 'Finished in %d min %d s.\n' $((SECONDS / 60)) $((SECONDS % 60))
   "$ROOT/tools/test-summary" "$ROOT" "./nodewright $rerun" || status=1

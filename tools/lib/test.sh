@@ -7,6 +7,7 @@ lint() (
   actionlint=$(find_tool actionlint)
   cd "$ROOT" || exit
   while IFS= read -r file; do
+    [[ $ROOT/$file != "$XDG_CACHE_HOME"/nodewright* ]] || continue
     if head -n 1 "$file" | grep -qE '^#(!.*\b| shellcheck shell=)(ba)?sh$'; then scripts+=("$file"); fi
   done < <(grep -rlIE '^#(!| shellcheck)' --exclude-dir={.git,target,dist} | grep -vxFf tools/shellcheck-exempt.txt)
   printf '%s\0' "${scripts[@]}" | xargs -0 -P 2 -n 20 "$shellcheck" --external-sources

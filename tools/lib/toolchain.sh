@@ -67,12 +67,13 @@ find_maven() {
 
 # find_tool NAME: prefers the pinned version, because findings and flags differ between versions.
 find_tool() {
-  local prefix
-  if prefix=$("$ROOT/tools/conda-install" "$1"); then
-    echo "$prefix/bin/$1"
-  else
-    command -v "$1" || provision "$1"
-  fi
+  local prefix status=0
+  prefix=$("$ROOT/tools/conda-install" "$1") || status=$?
+  case $status in
+    0) echo "$prefix/bin/$1" ;;
+    3) command -v "$1" || report_missing "$1" ;;
+    *) command -v "$1" ;;
+  esac
 }
 
 # Installs Debian's Chromium for the dashboard's tests, or says how to.

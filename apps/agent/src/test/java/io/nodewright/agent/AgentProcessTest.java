@@ -1,5 +1,4 @@
 package io.nodewright.agent;
-import io.nodewright.agent.process.Capabilities;
 
 import static io.nodewright.agent.PackageJson.aCheck;
 import static io.nodewright.agent.PackageJson.aPackage;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.agent.process.Capabilities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,7 +163,8 @@ class AgentProcessTest {
   @Test
   @DisplayName("the time zone and locale do not affect file names or numbers")
   void oddLocale() throws IOException, InterruptedException {
-    String paths = System.getProperty("java.home") + System.getProperty("java.class.path") + host.root;
+    String paths =
+        System.getProperty("java.home") + System.getProperty("java.class.path") + host.root;
     Assumptions.assumeTrue(
         paths.matches("\\p{ASCII}*"), "in the POSIX locale, Java starts only from ASCII paths");
     host.set("TZ", "Pacific/Kiritimati").set("LANG", "ar_EG").set("LC_ALL", "POSIX");
@@ -199,7 +200,9 @@ class AgentProcessTest {
         Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to drop the capability");
     host.env.remove("NODEWRIGHT_AGENT_ROOT_MODE");
     List<String> drop =
-        Capabilities.mayChangeRoot() ? List.of("setpriv", "--bounding-set=-sys_chroot", "--inh-caps=-sys_chroot", "--") : List.of();
+        Capabilities.mayChangeRoot()
+            ? List.of("setpriv", "--bounding-set=-sys_chroot", "--inh-caps=-sys_chroot", "--")
+            : List.of();
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
     List<String> before = host.snapshot();
     try (AgentProcess agent = AgentProcess.start(drop, List.of(), host.env, arguments)) {

@@ -20,7 +20,7 @@ final class ClusterChanges {
   private final Set<String> webPods = new HashSet<>();
   private final Set<String> everCordoned = new HashSet<>();
   private final Set<String> complete = new HashSet<>();
-  private int replaced;
+  private int reportedEvictions;
 
   ClusterChanges(Sandbox sandbox) {
     this.sandbox = sandbox;
@@ -30,6 +30,7 @@ final class ClusterChanges {
   List<String> poll(PublishedStatus status) {
     List<String> lines = new ArrayList<>();
     List<Pod> ready = new DemoWorkloads(sandbox).readyWebPods();
+    List<WorkloadEnd> evicted = new DemoWorkloads(sandbox).evictions();
     for (Node node : sandbox.client().nodes().list().getItems()) {
       String name = node.getMetadata().getName();
       Node old = nodes.put(name, node);
@@ -37,12 +38,12 @@ final class ClusterChanges {
         changes(old, node, status).forEach(change -> lines.add(name + ": " + change));
       }
     }
-    List<WorkloadEnd> evicted = new DemoWorkloads(sandbox).evictions();
+    while (reportedEvictions < evicted.size()) {
+      lines.add(evicted.get(reportedEvictions++).node() + ": evicted a web pod");
+    }
     for (Pod pod : ready) {
-      if (webPods.add(pod.getMetadata().getName()) && replaced < evicted.size()) {
-        lines.add(
-            "%s: evicted a web pod; its replacement runs on %s"
-                .formatted(evicted.get(replaced++).node(), pod.getSpec().getNodeName()));
+      if (webPods.add(pod.getMetadata().getName()) && !evicted.isEmpty()) {
+        lines.add("        a replacement pod runs on " + pod.getSpec().getNodeName());
       }
     }
     return lines;

@@ -65,7 +65,6 @@ final class Demo {
   private String rollOut(String example, DemoNodes nodes) throws InterruptedException {
     begin("1. Roll out a sysctl and a kernel argument: kubectl apply -f " + MANIFEST);
     await(_ -> workloads.isTraining() && workloads.readyWebPods().size() == nodes.names().size());
-    changes.poll(PublishedStatus.NONE);
     print("The nodes run web pods, and %s also runs a training pod.".formatted(nodes.training()));
     if (!nodes.withArgument().isEmpty()) {
       print(
@@ -89,7 +88,10 @@ final class Demo {
     sandbox.apply(example.replace(SYSCTL, TYPO));
     PublishedStatus stopped =
         await(status -> stopped(status) && !status.nodeStatus().containsValue(Status.IN_PROGRESS));
-    stopped.waits().stream().limit(1).forEach(wait -> print(describe(wait.first())));
+    stopped.waits().stream()
+        .map(WaitSummary::first)
+        .filter(wait -> stopped.nodeStatus().get(wait.node()) == Status.ERRORING)
+        .forEach(wait -> print(describe(wait).replaceFirst(" log=.*", "")));
     int reached = Collections.frequency(stopped.nodeStatus().values(), Status.ERRORING);
     int total = nodes.names().size();
     check(reached <= Math.max(1, total / 10), "the bad edit reached more nodes than the budget");

@@ -55,7 +55,15 @@ no_deps=--no-deps
 
 # Shell integrations define the clients as functions and export these variables.
 find_client() {
-  type -P micromamba || type -P mamba || type -P conda || type -P "${MAMBA_EXE:-}" || type -P "${CONDA_EXE:-}"
+  local name
+  for name in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}"; do
+    # A shim of pyenv can be on the PATH without a client behind it.
+    if name=$(type -P "$name") && "$name" --version >/dev/null 2>&1; then
+      echo "$name"
+      return
+    fi
+  done
+  return 1
 }
 
 # The first on the PATH may be too old, or a virtual environment without pip.
@@ -83,7 +91,7 @@ create_with_rattler() (
     rm -rf "$library.new"
     echo "py-rattler==$RATTLER_VERSION --hash=sha256:$RATTLER_SHA256" >"$library.txt"
     # The user's index and proxy apply, but not the settings that conflict with --target.
-    PIP_REQUIRE_VIRTUALENV=false "$python" -m pip install --no-user --no-input --no-cache-dir --no-deps \
+    PIP_REQUIRE_VIRTUALENV=false "$python" -m pip install --no-user --prefix '' --no-input --no-cache-dir --no-deps \
       --only-binary :all: --require-hashes --requirement "$library.txt" --target "$library.new" || exit
     mv "$library.new" "$library"
   fi
@@ -125,7 +133,7 @@ install() {
   printf 'nodewright: installing %s %s from conda-forge\n' "$package" "$version" >&2
   rm -rf "$prefix"
   if ! "$create" >"$prefix.log" 2>&1; then
-    tail -n 10 "$prefix.log" >&2
+    printf '%s\n' "$(tail -n 10 "$prefix.log")" >&2
     die "${client:-$python} could not install $package $version; check the network and the free disk space," \
       "and try again (log: $prefix.log)"
   fi

@@ -62,6 +62,7 @@ class KubeBinariesTest {
     script(
         client,
         """
+        [ "$1" != --version ] || exit 0
         for spec; do :; done
         mkdir -p "$4/bin" "$4/conda-meta"
         touch "$4/bin/kubectl" "$0.ran"

@@ -56,6 +56,7 @@ class FallbackInstallerTest {
                     "python3 -c 'import pip, sys; print(sys.executable)' 2>/dev/null || true"))
             .strip();
     assumeTrue(!python.isEmpty(), "needs Python with pip");
+    checkout.program("conda", "exit 127"); // a shim without a client
     checkout.program("python3", "exec '" + python + "' \"$@\"");
   }
 
@@ -98,7 +99,7 @@ class FallbackInstallerTest {
   private void assertInstalls(String name, String expected) throws IOException {
     String output =
         checkout.run(
-            "PIP_USER=true PIP_REQUIRE_VIRTUALENV=true CONDA_CHANNEL_ALIAS=http://localhost:%d tools/conda-install %s"
+            "PIP_USER=true PIP_PREFIX=~/pip PIP_REQUIRE_VIRTUALENV=true CONDA_CHANNEL_ALIAS=http://localhost:%d tools/conda-install %s"
                 .formatted(server.getAddress().getPort(), name));
     assertTrue(output.contains(expected), output);
   }

@@ -113,6 +113,26 @@ class LauncherTest {
     assertEquals("build\n", Files.readString(checkout.root.resolve("builds")));
   }
 
+  @Test
+  void aFullDiskIsReportedBeforeAnyDownload() throws IOException {
+    checkout.program("df", "echo /dev/sda 9000000 7976000 1024000 89% /");
+
+    String output = checkout.run(LAUNCHER + "demo");
+
+    assertTrue(output.contains("nodewright has 1000 MB free, and needs 2000 MB"), output);
+  }
+
+  @Test
+  void theUsersJavaOptionsApplyExceptForTheGarbageCollector() throws IOException {
+    maven("echo options: $JAVA_TOOL_OPTIONS");
+
+    String output =
+        checkout.run("JAVA_TOOL_OPTIONS='-Da -XX:+UseG1GC -Db' " + LAUNCHER + "verify -q");
+
+    assertTrue(log().contains("options: -Da -Db"), log());
+    assertTrue(output.contains("No test matches"), output);
+  }
+
   private void maven(String build) throws IOException {
     checkout.program(
         "mvn", "echo Apache Maven 3.9.11 \"$@\"; [ $2 != --version ] || exit 0\n" + build);

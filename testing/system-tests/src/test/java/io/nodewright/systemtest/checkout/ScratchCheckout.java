@@ -15,7 +15,7 @@ import java.util.Map;
 /// accents and spaces, and the `PATH` has no JDK, Maven, Python, Go or conda client.
 final class ScratchCheckout {
   private static final String PROGRAMS =
-      "awk bash cat cut dirname find flock getconf grep head locale mkdir mv readlink rm sed"
+      "awk bash cat chmod cut df dirname find flock getconf grep head locale mkdir mv readlink rm sed"
           + " setpriv sleep sort tail tee touch uname xargs";
 
   final Path root;
