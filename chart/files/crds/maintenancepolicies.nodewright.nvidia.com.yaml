@@ -84,6 +84,7 @@ spec:
                     matchLabels:
                       additionalProperties:
                         type: string
+                        nullable: true
                       type: object
                   type: object
                   x-kubernetes-map-type: atomic
@@ -163,6 +164,7 @@ spec:
                     labels:
                       additionalProperties:
                         type: string
+                        nullable: true
                       description: "Labels that a node has from its cordon until its release, at most 16. A label that it already has is left alone."
                       type: object
                   type: object

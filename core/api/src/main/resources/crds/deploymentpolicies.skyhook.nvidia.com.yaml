@@ -70,6 +70,7 @@ spec:
                             additionalProperties:
                               type: string
                               maxLength: 63
+                              nullable: true
                             type: object
                             maxProperties: 128
                         type: object

@@ -156,6 +156,7 @@ spec:
                       additionalProperties:
                         type: string
                         maxLength: 63
+                        nullable: true
                       type: object
                       maxProperties: 128
                   type: object
@@ -498,6 +499,7 @@ spec:
                       additionalProperties:
                         type: string
                         maxLength: 63
+                        nullable: true
                       type: object
                       maxProperties: 128
                   type: object

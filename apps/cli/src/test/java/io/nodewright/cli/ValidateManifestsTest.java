@@ -36,6 +36,11 @@ class ValidateManifestsTest {
           labels: {a: b c} | '' | metadata.labels.a: not a label value
           annotations: {a b: c} | '' | metadata.annotations.a b: not a valid key
           uid: a | nodeSelectors: {matchLabels: {pool: null}} | spec.nodeSelectors.matchLabels.pool: has no value
+          uid: a | nodeSelectors: {matchLabels: {gpu=true}} | spec.nodeSelectors.matchLabels.gpu=true: has no value; did you mean `gpu: "true"`?
+          uid: a | rollout: {onfailure:Stop} | spec.rollout.onfailure:Stop: unknown field with no value; did you mean `onFailure: Stop`?
+          uid: a | nodeSelectors: {pool=gpu} | spec.nodeSelectors.pool=gpu: unknown field with no value; the fields here are matchExpressions, matchLabels
+          uid: a | additionalTolerations: [{operator: Exists, key=gpu}] | spec.additionalTolerations.0.key=gpu: unknown field
+          uid: a | packages: {a: {dependsOn: {b:1.0.0}}} | spec.packages.a.dependsOn.b:1.0.0: has no value; did you mean `b: 1.0.0`?
           """)
   void findsMistakesInSubdirectories(String metadata, String spec, String error, @TempDir Path root)
       throws IOException {

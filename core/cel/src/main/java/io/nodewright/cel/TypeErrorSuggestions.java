@@ -1,8 +1,8 @@
 package io.nodewright.cel;
 
+import io.nodewright.api.internal.EditDistance;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +42,8 @@ final class TypeErrorSuggestions {
             .filter(field -> isTypoOf(name, field.getValue()))
             .sorted(
                 Comparator.comparingInt(
-                        (Map.Entry<String, String> field) -> distance(name, field.getValue()))
+                        (Map.Entry<String, String> field) ->
+                            EditDistance.between(name, field.getValue()))
                     .thenComparingInt(field -> field.getKey().length()))
             .map(Map.Entry::getKey)
             .limit(3)
@@ -65,7 +66,7 @@ final class TypeErrorSuggestions {
   }
 
   static boolean isTypoOf(String name, String field) {
-    return distance(name, field) <= Math.min(2, field.length() / 3);
+    return EditDistance.between(name, field) <= Math.min(2, field.length() / 3);
   }
 
   private static String noOverload(String function, String operands) {
@@ -108,23 +109,5 @@ final class TypeErrorSuggestions {
       return "; compare with a string, such as 'True' or 'False' for the status of a condition";
     }
     return names.contains("Timestamp") ? "; convert the string with timestamp(x)" : "";
-  }
-
-  /// The Levenshtein distance, ignoring case.
-  private static int distance(String left, String right) {
-    String a = left.toLowerCase(Locale.ROOT);
-    String b = right.toLowerCase(Locale.ROOT);
-    int[][] edits = new int[a.length() + 1][b.length() + 1];
-    for (int i = 0; i <= a.length(); i++) {
-      for (int j = 0; j <= b.length(); j++) {
-        edits[i][j] =
-            i == 0 || j == 0
-                ? i + j
-                : Math.min(
-                    Math.min(edits[i - 1][j], edits[i][j - 1]) + 1,
-                    edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1));
-      }
-    }
-    return edits[a.length()][b.length()];
   }
 }

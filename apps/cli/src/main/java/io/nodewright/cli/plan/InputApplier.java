@@ -7,6 +7,7 @@ import io.nodewright.api.admission.RecordedPackages;
 import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
 import io.nodewright.api.admission.TimeoutFields;
+import io.nodewright.api.internal.NullKeys;
 import io.nodewright.api.internal.ReachWarnings;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKind;
@@ -65,6 +66,11 @@ final class InputApplier {
       PlanInputKind kind = PlanInputKind.of(object);
       if (kind == PlanInputKind.DEPLOYMENT_POLICY) {
         inputPolicies.add(object.name());
+      }
+      List<NullKeys.Mistake> nulls = NullKeys.in(object.json());
+      if (!nulls.isEmpty()) {
+        nulls.forEach(each -> errors.add(object.source() + ": " + each.describe()));
+        continue;
       }
       Optional<String> unquoted =
           TimeoutFields.missingUnit(object.json())

@@ -63,12 +63,19 @@ public record PlanInput(
     return new TreeSet<>(skipped.stream().map(ManifestObject::kind).toList());
   }
 
-  /// Whether to plan the object. Matches a NodeWright in any API group, so that a mistyped
+  /// Whether to plan the object. Matches our kinds in other API groups, so that a mistyped
   /// `apiVersion` is reported instead of skipped.
   static boolean relevant(ManifestObject object) {
     return object.apiVersion().startsWith(Keys.PREFIX)
         || object.apiVersion().startsWith(Keys.LEGACY_PREFIX)
-        || object.kind().equals(PlanInputKind.NODEWRIGHT.kind());
+        || object.kind().matches("NodeWright|Skyhook")
+        || (object.kind().matches("(Deployment|Maintenance)Policy")
+            && resemblesOurGroup(object.apiVersion()));
+  }
+
+  /// Other projects have kinds with the names of our policies.
+  private static boolean resemblesOurGroup(String apiVersion) {
+    return apiVersion.matches("(?i)[^/]*|.*(nodewright|skyhook|nvidia).*");
   }
 
   private static void requireUniqueNames(List<ManifestObject> objects, List<String> deletions) {

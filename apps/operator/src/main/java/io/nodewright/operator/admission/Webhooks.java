@@ -56,6 +56,9 @@ public final class Webhooks implements AutoCloseable {
             request -> AdmissionResponse.recording(SafeguardFields.MAINTENANCE_POLICY, request),
             PATH.formatted("validate", "maintenancepolicy"),
             new MaintenanceValidation(warnings, Clock.systemUTC())));
+    // The mutating webhooks precede the schema, whose error for a dropped key would hide the cause.
+    routes.replaceAll(
+        (path, webhook) -> path.startsWith("/mutate") ? new NullKeyCheck(webhook) : webhook);
     server = new AdmissionServer(at, served.context(), routes);
     keeper = new CertificateReconciler(client, identity, times, source, served, Clock.systemUTC());
     keeper.start();

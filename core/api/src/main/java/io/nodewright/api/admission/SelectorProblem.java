@@ -29,6 +29,9 @@ public final class SelectorProblem {
     }
     for (Map.Entry<String, String> label :
         new TreeMap<>(NullDefaults.map(selector.getMatchLabels())).entrySet()) {
+      if (label.getValue() == null) {
+        return Optional.of("matchLabels: \"" + label.getKey() + "\" has no value");
+      }
       if (!isKey(label.getKey())) {
         return Optional.of("matchLabels: \"" + label.getKey() + "\" is not a label key");
       }

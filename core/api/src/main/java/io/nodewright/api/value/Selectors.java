@@ -8,6 +8,7 @@ import io.nodewright.engine.rollout.LabelSelector.Operator;
 import io.nodewright.engine.rollout.LabelSelector.Requirement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +19,14 @@ public final class Selectors {
   private Selectors() {}
 
   /// Converts a selector; an absent one is [LabelSelector#EVERYTHING]. Empty if it has an unknown
-  /// operator.
+  /// operator, or a label without a value.
   public static Optional<LabelSelector> parse(
       io.fabric8.kubernetes.api.model.@Nullable LabelSelector stored) {
     if (stored == null) {
       return Optional.of(LabelSelector.EVERYTHING);
+    }
+    if (NullDefaults.map(stored.getMatchLabels()).values().stream().anyMatch(Objects::isNull)) {
+      return Optional.empty();
     }
     List<Requirement> expressions = new ArrayList<>();
     for (LabelSelectorRequirement each : NullDefaults.list(stored.getMatchExpressions())) {

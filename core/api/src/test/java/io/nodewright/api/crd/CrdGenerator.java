@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.core.StreamWriteFeature;
@@ -56,6 +57,7 @@ final class CrdGenerator {
                   .required("schema")
                   .required(name)
                   .forEach(rule -> SchemaOverlay.apply(schema, rule));
+              keepNullLabelValues(schema);
               files.put(name, HEADER + YAML.writeValueAsString(crd));
             });
     for (LegacyKind kind : LegacyKind.values()) {
@@ -65,6 +67,15 @@ final class CrdGenerator {
           HEADER + YAML.writeValueAsString(LegacyCrds.derive(kind, target)));
     }
     return files;
+  }
+
+  /// The API server would otherwise drop them before the webhook can reject them.
+  private static void keepNullLabelValues(JsonNode schema) {
+    for (String field : List.of("matchLabels", "labels")) {
+      for (JsonNode labels : schema.at("/properties/spec").findValues(field)) {
+        ((ObjectNode) labels.required("additionalProperties")).put("nullable", true);
+      }
+    }
   }
 
   private static JsonNode overlay() {
