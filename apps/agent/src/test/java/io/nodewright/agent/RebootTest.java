@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Requesting, recording and verifying reboots. The host's `reboot` is a stub, and its boot ID is a
@@ -220,5 +221,24 @@ class RebootTest {
 
     assertEquals(1, host.interrupt(REBOOT).exit());
     assertEquals("boot-id:A\n", host.read(PENDING));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kubelet, true, systemctl reboot",
+    "kubelet, false, reboot",
+    "UPower, true, systemctl"
+  })
+  void aGracefulShutdownOfTheKubeletIsRequestedThroughLogind(
+      String inhibitor, boolean rebootIsSystemctl, String call) throws IOException {
+    host.hostProgram("systemctl", ENDED_BY_SHUTDOWN);
+    host.write("/run/systemd/inhibit/1", "WHAT=shutdown\nMODE=delay\nWHO=" + inhibitor + "\n");
+    if (rebootIsSystemctl) {
+      Files.delete(host.path("/usr/bin/reboot"));
+      Files.createSymbolicLink(host.path("/usr/bin/reboot"), Path.of("systemctl"));
+    }
+
+    assertEquals(0, host.interrupt(REBOOT).exit());
+    assertEquals(List.of(call), host.calls());
   }
 }

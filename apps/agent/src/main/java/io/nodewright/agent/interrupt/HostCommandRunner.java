@@ -23,8 +23,12 @@ record HostCommandRunner(String type, StepContext context, AgentLog messages) {
 
   private static final String STAGE = "interrupt";
 
+  String searchPath() {
+    return context.stepEnvironment().getOrDefault("PATH", "");
+  }
+
   StepOutcome run(HostCommand command, StepLog log) {
-    String searchPath = context.stepEnvironment().getOrDefault("PATH", "");
+    String searchPath = searchPath();
     Optional<HostExecutable> found =
         HostExecutable.find(context.root(), command.program(), searchPath);
     if (found.isEmpty()) {

@@ -21,11 +21,6 @@ record Reboot(
     AgentLog messages,
     StopSignal stop) {
 
-  /// How long to wait after `reboot` for the shutting-down host to send the agent a stop signal.
-  private static final Duration SHUTDOWN = Duration.ofSeconds(10);
-
-  private static final HostCommand COMMAND = HostCommand.of("reboot");
-
   void run() throws AgentFailure {
     switch (RebootDecision.of(markers, this::bootId)) {
       case DONE -> messages.info(InterruptRun.DONE_BEFORE);
@@ -47,12 +42,12 @@ record Reboot(
   }
 
   private void requestAgain() throws AgentFailure {
-    InterruptRun.refuseAfterStopSignal(stop, COMMAND);
+    InterruptRun.refuseAfterStopSignal(stop, RebootMethod.PLAIN.command());
     request(logs.openForInterrupt(commands.type()));
   }
 
   private void recordAndRequest(String bootId) throws AgentFailure {
-    InterruptRun.refuseAfterStopSignal(stop, COMMAND);
+    InterruptRun.refuseAfterStopSignal(stop, RebootMethod.PLAIN.command());
     markers.setPending(bootId);
     StepLog log;
     try {
@@ -65,28 +60,29 @@ record Reboot(
   }
 
   private void request(StepLog log) throws AgentFailure {
-    StepOutcome outcome = commands.run(COMMAND, log);
+    RebootMethod method = RebootMethod.of(commands.context().root(), commands.searchPath());
+    StepOutcome outcome = commands.run(method.command(), log);
     InterruptRun.close(log, commands.type());
     switch (outcome) {
       case StepOutcome.Killed(int signal) when signal == SignalName.SIGTERM ->
           messages.info(
               "host shutdown has started and terminated the command",
-              LogField.of("command", "reboot"));
-      case StepOutcome.Exited(int code) when code == 0 -> awaitShutdown();
+              LogField.of("command", method.command().line()));
+      case StepOutcome.Exited(int code) when code == 0 -> awaitShutdown(method.shutdown());
       case StepOutcome.Exited _,
           StepOutcome.Killed _,
           StepOutcome.NotStarted _,
           StepOutcome.OutputLost _ ->
-          throw commands.failure(COMMAND, outcome, log);
+          throw commands.failure(method.command(), outcome, log);
     }
   }
 
   /// Waits for the shutdown, then always fails: only a run after the reboot can confirm it.
-  private void awaitShutdown() throws AgentFailure {
-    if (stop.raisedWithin(SHUTDOWN)) {
+  private void awaitShutdown(Duration limit) throws AgentFailure {
+    if (stop.raisedWithin(limit)) {
       throw commands.failure("reboot was accepted; stopped by a signal during host shutdown");
     }
     throw commands.failure(
-        "reboot was accepted, but the host is still up after %d s".formatted(SHUTDOWN.toSeconds()));
+        "reboot was accepted, but the host is still up after %d s".formatted(limit.toSeconds()));
   }
 }

@@ -29,6 +29,11 @@ public record KubeletRejection(String reason, String message, Instant at) {
     return JobRetry.lacksCapacity(reason);
   }
 
+  /// Whether the kubelet admits no pod because of a graceful node shutdown.
+  public boolean shuttingDown() {
+    return reason.equals("NodeShutdown");
+  }
+
   /// The wait of `what`, such as `stage apply`
   public Verdict waitReason(JobKey key, String what, Instant since) {
     return new Verdict(
@@ -41,6 +46,9 @@ public record KubeletRejection(String reason, String message, Instant at) {
   }
 
   private String remedy() {
+    if (shuttingDown()) {
+      return "wait for the node to return, or restart its kubelet if the shutdown was cancelled";
+    }
     if (reason.equals("OutOfpods")) {
       return "move a pod off the node, or ignore the node";
     }

@@ -63,7 +63,9 @@ final class JobWaitReason {
             .filter(pod -> pod.phase() == Attempt.Phase.PENDING && !pod.containers().isEmpty())
             .findFirst();
     if (refused.isPresent() && admitted.isEmpty()) {
-      return refused.get().waitReason(job.key(), what, job.created());
+      return job.run().reboots() && refused.get().shuttingDown()
+          ? wait.verdict("", Reason.RUNNING, what + " is waiting for the host to return", "")
+          : refused.get().waitReason(job.key(), what, job.created());
     }
     String pending =
         job.attempts().isEmpty()
