@@ -18,7 +18,9 @@ public final class ForwardOnlyResolver extends InetAddressResolverProvider {
       @Override
       public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
           throws UnknownHostException {
-        return configuration.builtinResolver().lookupByName(host, policy);
+        return configuration
+            .builtinResolver()
+            .lookupByName(host, AddressOrder.of(host, policy, AddressOrder.ownAddresses()));
       }
 
       @Override
