@@ -117,6 +117,9 @@ public record ImageContents(ImageDefinition program, Path root) {
     java.add("-XX:AOTCacheOutput=" + target);
     java.addAll(program.flags());
     java.addAll(PORTABLE_CACHE);
+    // A heap sized for a large build machine turns compressed pointers off, and a pod's JVM then
+    // refuses the cache.
+    java.add("-XX:MaxRAM=1g");
     java.addAll(List.of("-cp", classPath(root + "/"), program.mainClass()));
     program.training().run(java);
     if (!Files.isRegularFile(target)) {
