@@ -144,6 +144,7 @@ final class OperatorProcess {
     }
     migration.start();
     listed.join();
+    new ClockSync(probeClient, scheduler).run(); // before the first reconcile
     started.set(true);
     controller.cachesSynced();
     new BackgroundLoops(settings, controller, api, fence, scheduler).start(metrics.deliveries());

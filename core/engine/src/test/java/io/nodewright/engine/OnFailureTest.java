@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.AutomaticRollback;
@@ -386,5 +387,56 @@ class OnFailureTest extends RevisionFixture {
 
     assertEquals("", message("RolloutStopped"));
     assertEquals("", message("Stalled"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-300, 300})
+  void aRollbackDoesNotDependOnTheTimestampOfTheJob(int skew) {
+    install(rollingBack(app("1.0.0")));
+    edit(rollingBack(app("2.0.0")))
+        .updateJob(
+            "n1", "app", job -> job.toBuilder().created(job.created().plusSeconds(skew)).build());
+
+    fail("n1").runToCompletion();
+
+    assertSays("RolledBack", "was rolled back");
+  }
+
+  @Test
+  void aRollbackThatActsAsStopSaysWhy() {
+    install(rollingBack(app("1.0.0")));
+    edit(rollingBack(app("2.0.0"))).runToCompletion().reset("n1", "nw").settle();
+
+    fail("n1");
+
+    assertSays(
+        "RolloutStopped", "there is no rollback, because the revision had already completed");
+  }
+
+  @Test
+  void aGracefulShutdownIsPartOfTheReboot() {
+    fleet
+        .nodeWright(rollingBack(app("1.0.0")))
+        .settle()
+        .complete("n1", "app")
+        .settle()
+        .complete("n1", "app")
+        .settle();
+    Attempt rejected =
+        new Attempt(
+            "pod",
+            "uid",
+            fleet.now(),
+            Attempt.Phase.FAILED,
+            false,
+            false,
+            "NodeShutdown",
+            "",
+            List.of());
+
+    fleet.updateJob("n1", "app", job -> job.withAttempts(List.of(rejected))).settle();
+
+    assertEquals(
+        "interrupt reboot is waiting for the host to return", fleet.waitMessage("n1", "app"));
   }
 }

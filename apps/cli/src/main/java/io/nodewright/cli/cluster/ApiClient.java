@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.api.internal.HttpDates;
 import io.nodewright.cli.console.Failure;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +127,13 @@ public final class ApiClient implements Lister, AutoCloseable {
       throw notJson(pending.what);
     }
     return body;
+  }
+
+  /// The API server's time, which the operator goes by; this machine's if the server sends none.
+  public Instant serverTime() {
+    PendingRequest pending = send("/version");
+    return HttpDates.parse(await(pending.response, pending.what).headers("Date"))
+        .orElseGet(Instant::now);
   }
 
   private ApiFailure notJson(String request) {

@@ -11,7 +11,6 @@ import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.engine.maintenance.PolicyOverride;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,6 +116,8 @@ final class OverrideCommand implements Callable<Integer> {
           "--reason needs a text of 1 to " + Overrides.MAX_REASON + " characters");
     }
     return new PolicyOverride(
-        Instant.now().plus(length).truncatedTo(ChronoUnit.SECONDS), reason, ignoreLimits);
+        session.api().serverTime().plus(length).truncatedTo(ChronoUnit.SECONDS),
+        reason,
+        ignoreLimits);
   }
 }

@@ -12,8 +12,9 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
 
-/// Reads only the part of `managedFields` that shows who cordoned a node or suspended a Job. The
-/// rest makes up about half of each object, and is skipped without being deserialized.
+/// Reads only the part of `managedFields` that shows who cordoned a node or suspended a Job, and
+/// when a kubelet last reported. The rest makes up about half of each object, and is skipped
+/// without being deserialized.
 final class ManagedFieldsDeserializer extends ValueDeserializer<List<ManagedFieldsEntry>> {
 
   /// Returns all entries, trimmed, if one of them is needed; otherwise none. Only Nodes and Jobs
@@ -36,15 +37,21 @@ final class ManagedFieldsDeserializer extends ValueDeserializer<List<ManagedFiel
       JsonToken value = json.nextToken();
       if (name.equals("manager")) {
         entry.setManager(json.getString());
+      } else if (name.equals("time")) {
+        entry.setTime(json.getValueAsString());
+      } else if (name.equals("subresource")) {
+        entry.setSubresource(json.getValueAsString());
       } else if (name.equals("fieldsV1") && value == JsonToken.START_OBJECT) {
         fields = fields(json);
       } else {
         json.skipChildren();
       }
     }
-    if (fields.get("f:spec") instanceof Map<?, ?> spec && needed(entry, spec)) {
-      entry.setFieldsV1(new FieldsV1());
-      entry.getFieldsV1().setAdditionalProperties(fields);
+    entry.setFieldsV1(new FieldsV1());
+    entry.getFieldsV1().setAdditionalProperties(fields);
+    if (!FieldManagers.isKubeletStatus(entry)
+        && !(fields.get("f:spec") instanceof Map<?, ?> spec && needed(entry, spec))) {
+      entry.setFieldsV1(null);
     }
     return entry;
   }
@@ -58,7 +65,10 @@ final class ManagedFieldsDeserializer extends ValueDeserializer<List<ManagedFiel
     Map<String, Object> fields = new HashMap<>();
     for (String name = json.nextName(); name != null; name = json.nextName()) {
       boolean wanted =
-          name.equals("f:spec") || name.equals("f:metadata") || name.equals("f:annotations");
+          name.equals("f:spec")
+              || name.equals("f:status")
+              || name.equals("f:metadata")
+              || name.equals("f:annotations");
       if (json.nextToken() == JsonToken.START_OBJECT && wanted) {
         fields.put(name, fields(json));
       } else {

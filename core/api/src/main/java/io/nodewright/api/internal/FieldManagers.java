@@ -32,4 +32,13 @@ public final class FieldManagers {
     }
     return fields;
   }
+
+  /// Whether the entry is for a kubelet's updates of its Node's status. Distributions rename that
+  /// manager, so it is recognized by a field.
+  public static boolean isKubeletStatus(ManagedFieldsEntry entry) {
+    return "status".equals(entry.getSubresource())
+        && entry.getFieldsV1() != null
+        && entry.getFieldsV1().getAdditionalProperties().get("f:status") instanceof Map<?, ?> status
+        && status.containsKey("f:nodeInfo");
+  }
 }

@@ -15,6 +15,7 @@ import io.nodewright.api.value.Times;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +60,17 @@ public final class AttemptViews {
 
   private static Attempt attempt(ObjectMeta meta, PodSpec spec, @Nullable PodStatus stored) {
     PodStatus status = stored == null ? new PodStatus() : stored;
+    Instant created = Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH);
+    // The kubelet's times come from its node's clock, so only their differences are used.
+    Duration toServerTime =
+        Times.parse(status.getStartTime())
+            .map(start -> Duration.between(start, created))
+            .orElse(Duration.ZERO);
     List<Attempt.Container> containers = new ArrayList<>();
     NullDefaults.list(status.getInitContainerStatuses())
-        .forEach(each -> container(each).ifPresent(containers::add));
+        .forEach(each -> container(each, toServerTime).ifPresent(containers::add));
     NullDefaults.list(status.getContainerStatuses())
-        .forEach(each -> container(each).ifPresent(containers::add));
+        .forEach(each -> container(each, toServerTime).ifPresent(containers::add));
     containers.removeIf(each -> startedSidecar(spec, each));
     boolean sidecarRemains =
         NullDefaults.list(spec.getContainers()).size() > 1
@@ -72,7 +79,7 @@ public final class AttemptViews {
     return new Attempt(
         meta.getName(),
         NullDefaults.text(meta.getUid()),
-        Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH),
+        created,
         sidecarRemains ? Attempt.Phase.SUCCEEDED : phase(status),
         meta.getDeletionTimestamp() != null,
         disrupted(status),
@@ -115,8 +122,9 @@ public final class AttemptViews {
                     && "True".equals(each.getStatus()));
   }
 
-  private static Optional<Attempt.Container> container(ContainerStatus stored) {
-    return state(stored.getState())
+  private static Optional<Attempt.Container> container(
+      ContainerStatus stored, Duration toServerTime) {
+    return state(stored.getState(), toServerTime)
         .map(
             state ->
                 new Attempt.Container(
@@ -142,7 +150,8 @@ public final class AttemptViews {
     return ended == null ? "" : NullDefaults.text(ended.getMessage());
   }
 
-  private static Optional<Attempt.ContainerState> state(@Nullable ContainerState stored) {
+  private static Optional<Attempt.ContainerState> state(
+      @Nullable ContainerState stored, Duration toServerTime) {
     if (stored == null) {
       return Optional.empty();
     }
@@ -153,7 +162,9 @@ public final class AttemptViews {
               NullDefaults.number(ended.getExitCode(), 0),
               NullDefaults.text(ended.getReason()),
               NullDefaults.text(ended.getMessage()),
-              Times.parse(ended.getFinishedAt()).orElse(Instant.EPOCH)));
+              Times.parse(ended.getFinishedAt())
+                  .map(time -> time.plus(toServerTime))
+                  .orElse(Instant.EPOCH)));
     }
     if (stored.getRunning() != null) {
       return Optional.of(new Attempt.ContainerState.Running());

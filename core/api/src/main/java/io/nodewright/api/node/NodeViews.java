@@ -19,10 +19,12 @@ import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Converts Nodes to the engine's view. An instance is thread-safe and should be shared, because it
@@ -81,17 +83,38 @@ public final class NodeViews {
             && NullDefaults.list(status.getConditions()).stream()
                 .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)),
         teardown(node)
-            .withTimes(new NodeTimes(time(meta.getCreationTimestamp()), notReadySince(status))));
+            .withTimes(new NodeTimes(time(meta.getCreationTimestamp()), notReadySince(node))));
   }
 
-  private static Instant notReadySince(@Nullable NodeStatus status) {
+  /// By the control plane's clock, which dates `Unknown`. The kubelet dates `False` by its own.
+  private static Instant notReadySince(Node node) {
+    NodeStatus status = node.getStatus();
     return status == null
         ? Instant.EPOCH
         : NullDefaults.list(status.getConditions()).stream()
             .filter(each -> "Ready".equals(each.getType()) && !holds(each))
             .findFirst()
-            .map(each -> time(each.getLastTransitionTime()))
+            .map(
+                each ->
+                    "False".equals(each.getStatus())
+                        ? taintedNotReadyAt(node)
+                        : time(each.getLastTransitionTime()))
             .orElse(Instant.EPOCH);
+  }
+
+  /// The taint that a Node gets when it registers has no time of its own.
+  private static Instant taintedNotReadyAt(Node node) {
+    return Stream.ofNullable(node.getSpec())
+        .flatMap(spec -> NullDefaults.list(spec.getTaints()).stream())
+        .filter(taint -> "node.kubernetes.io/not-ready".equals(taint.getKey()))
+        .map(
+            taint ->
+                time(
+                    taint.getTimeAdded() == null
+                        ? node.getMetadata().getCreationTimestamp()
+                        : taint.getTimeAdded()))
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
   }
 
   private static Instant time(@Nullable String text) {

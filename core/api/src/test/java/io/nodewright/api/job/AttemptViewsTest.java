@@ -149,4 +149,18 @@ class AttemptViewsTest {
   private static OwnedAttempt attempt(String status) {
     return AttemptViews.of(Yaml.read(Pod.class, META + status)).orElseThrow();
   }
+
+  @Test
+  void theKubeletsTimesAreMovedToTheServersClock() {
+    String status =
+        """
+        status:
+          startTime: "2026-03-04T10:10:00Z"
+          containerStatuses: [{name: done, state: {terminated: {finishedAt: "2026-03-04T10:10:07Z"}}}]
+        """;
+
+    assertEquals(
+        new Terminated(0, "", "", Instant.parse("2026-03-04T10:15:07Z")),
+        attempt(status).attempt().containers().getFirst().state());
+  }
 }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 class NodeViewsTest {
 
@@ -167,5 +168,26 @@ class NodeViewsTest {
   })
   void aNodeWithAnOperatorAnnotationIsNotNew(String key, boolean untouched) {
     assertEquals(untouched, view("metadata: {name: n, annotations: {" + key + ": x}}").untouched());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "False, not-ready, 2030-01-01T10:05:00Z",
+    "False, other, 1970-01-01T00:00:00Z",
+    "Unknown, unreachable, 2030-01-01T10:00:00Z"
+  })
+  void notReadyIsDatedByTheControlPlane(String ready, String taint, Instant since) {
+    Node node =
+        YAMLMapper.shared()
+            .readValue(
+                """
+                metadata: {name: a}
+                spec: {taints: [{key: node.kubernetes.io/%s, effect: NoSchedule, timeAdded: "2030-01-01T10:05:00Z"}]}
+                status: {conditions: [{type: Ready, status: "%s", lastTransitionTime: "2030-01-01T10:00:00Z"}]}
+                """
+                    .formatted(taint, ready),
+                Node.class);
+
+    assertEquals(since, new NodeViews().of(node).times().notReadySince());
   }
 }

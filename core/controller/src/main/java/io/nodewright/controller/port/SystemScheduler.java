@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// The production [Scheduler]: it uses the system clock and runs each task on a virtual thread.
+/// The production [Scheduler]: it uses a [ServerClock] and runs each task on a virtual thread.
 public class SystemScheduler implements Scheduler, AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -18,9 +18,15 @@ public class SystemScheduler implements Scheduler, AutoCloseable {
   private final ExecutorService reconciles =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("reconcile").factory());
 
+  private final ServerClock clock = new ServerClock(Instant::now, System::nanoTime);
+
+  public ServerClock clock() {
+    return clock;
+  }
+
   @Override
   public Instant instant() {
-    return Instant.now();
+    return clock.instant();
   }
 
   @Override

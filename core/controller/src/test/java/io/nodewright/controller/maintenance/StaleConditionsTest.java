@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nodewright.engine.maintenance.HealthVerification;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,5 +35,27 @@ class StaleConditionsTest {
         new HealthVerification.Reboot("old", Instant.parse("2030-01-01T10:00:00Z"), completed);
     String expression = "node.status.conditions.exists(c, c.type == '%s')".formatted(named);
     assertEquals(stale, StaleConditions.readBy(expression, node, reboot).isPresent(), title);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10:08:00, 10:04:00, true", "09:58:00, 09:57:00, false"})
+  void heartbeatsAreReadByTheNodesClock(String ready, String gpu, boolean stale) {
+    Node node =
+        new KubernetesSerialization()
+            .unmarshal(
+                """
+                metadata:
+                  managedFields:
+                    - {subresource: status, time: "2030-01-01T10:03:00Z", fieldsV1: {"f:status": {"f:nodeInfo": {}}}}
+                status:
+                  conditions:
+                    - {type: Ready, lastHeartbeatTime: "2030-01-01T%sZ"}
+                    - {type: Gpu, lastHeartbeatTime: "2030-01-01T%sZ"}
+                """
+                    .formatted(ready, gpu),
+                Node.class);
+    var reboot = new HealthVerification.Reboot("old", Instant.parse("2030-01-01T10:00:00Z"), true);
+
+    assertEquals(stale, StaleConditions.readBy("'Gpu'", node, reboot).isPresent());
   }
 }

@@ -84,6 +84,12 @@ public record NodeRun(
     return !packages.isEmpty();
   }
 
+  /// Whether the run started a stage of the package, or has too many packages to tell.
+  public boolean mayHaveStarted(String packageName) {
+    return packages.size() == MAX_PACKAGES
+        || packages.stream().anyMatch(each -> each.ref().name().equals(packageName));
+  }
+
   /// Whether the run failed, and no retry has completed it.
   public boolean failing() {
     return failed && result != Result.COMPLETE;

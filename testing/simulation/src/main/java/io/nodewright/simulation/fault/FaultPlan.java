@@ -83,4 +83,9 @@ public interface FaultPlan {
   default boolean inspectionFails(StepInfo step) {
     return false;
   }
+
+  /// How far the clock of a node or an operator process is ahead of the control plane's.
+  default Duration clockSkew(String machine) {
+    return Duration.ZERO;
+  }
 }

@@ -42,17 +42,9 @@ final class LagBounds {
     return lag.equals(MINIMUM);
   }
 
-  /// The largest skew of the operator's clock.
+  /// How far the operator's time may be off: the `Date` header that corrects it has no fractions.
   static Duration clock(Scenario scenario) {
-    Duration most = Duration.ZERO;
-    for (Disturbance disturbance : scenario.disturbances()) {
-      if (disturbance instanceof Disturbance.TimedAction act
-          && act.action() instanceof UserAction.ShiftClock(Duration by)
-          && by.abs().compareTo(most) > 0) {
-        most = by.abs();
-      }
-    }
-    return most;
+    return scenario.has(Fault.SkewedClocks.class) ? Duration.ofSeconds(1) : Duration.ZERO;
   }
 
   private static boolean holdsRequests(Fault fault) {

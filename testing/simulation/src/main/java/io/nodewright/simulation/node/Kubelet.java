@@ -62,7 +62,7 @@ public final class Kubelet {
     this.faults = faults;
     this.counts = counts;
     this.leases = leases;
-    this.nodeStatus = new NodeStatusWriter(machine, client, queue);
+    this.nodeStatus = new NodeStatusWriter(machine, client, queue, this::now);
     server.subscribe(Kind.POD, this::podChanged);
   }
 
@@ -252,7 +252,12 @@ public final class Kubelet {
     return queue.after(wait.isNegative() ? Duration.ZERO : wait, what, act);
   }
 
+  /// The time on this machine's clock.
   Instant now() {
+    return queue.now().plus(faults.clockSkew(machine.name()));
+  }
+
+  Instant trueTime() {
     return queue.now();
   }
 

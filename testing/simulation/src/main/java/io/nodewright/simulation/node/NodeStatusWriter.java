@@ -13,6 +13,7 @@ import io.nodewright.simulation.server.ObjectPart;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,9 +29,11 @@ final class NodeStatusWriter {
   private final Machine machine;
   private final ApiClient client;
   private final EventQueue queue;
+  private final InstantSource clock;
   private EventQueue.Entry next = EventQueue.Entry.NONE;
 
-  NodeStatusWriter(Machine machine, ApiClient client, EventQueue queue) {
+  NodeStatusWriter(Machine machine, ApiClient client, EventQueue queue, InstantSource clock) {
+    this.clock = clock;
     this.machine = machine;
     this.client = client;
     this.queue = queue;
@@ -89,7 +92,7 @@ final class NodeStatusWriter {
   }
 
   private NodeCondition ready(List<NodeCondition> before) {
-    Instant now = queue.now();
+    Instant now = clock.instant();
     String since =
         before.stream()
             .filter(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()))

@@ -53,7 +53,7 @@ final class PodSteps {
         pod.getMetadata().getUid(),
         job,
         attempt,
-        kubelet.now());
+        kubelet.trueTime());
   }
 
   /// Records that the init container at this index has started.
@@ -82,7 +82,8 @@ final class PodSteps {
       identity.ifPresent(each -> kubelet.host().began(run(each, config)));
       agent.ifPresent(each -> AgentCall.run(() -> each.start(run(identity.orElseThrow(), config))));
     }
-    return new StepInfo(facts(), nodeWright, name, version, stage, step, earlier, kubelet.now());
+    return new StepInfo(
+        facts(), nodeWright, name, version, stage, step, earlier, kubelet.trueTime());
   }
 
   private StepInfo beginInspection(InspectionPod of, Step step) {
@@ -99,7 +100,7 @@ final class PodSteps {
         word,
         step,
         earlier,
-        kubelet.now());
+        kubelet.trueTime());
   }
 
   /// The termination message of a step that ran to its end. Only an answer is reported.
@@ -170,7 +171,7 @@ final class PodSteps {
 
   private Host.StageRun run(StageIdentity each, SortedMap<String, String> config) {
     return new Host.StageRun(
-        kubelet.now(),
+        kubelet.trueTime(),
         each.packaged().nodeWright(),
         each.nodeWrightUid(),
         each.generation(),

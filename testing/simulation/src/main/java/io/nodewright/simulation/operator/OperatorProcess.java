@@ -50,7 +50,7 @@ final class OperatorProcess implements ReconcileHooks {
     this.listener = listener;
     queue = environment.queue();
     safeguards = settings.safeguards();
-    scheduler = new SimulatedScheduler(queue, random);
+    scheduler = new SimulatedScheduler(queue, random, environment.faults().clockSkew(instance));
     network = new Network(environment, instance, scheduler, plan);
     fence = WriteFence.closed(scheduler::nanoTime, LEASE);
     api = new SimulatedApi(environment, instance, scheduler, network, fence);

@@ -1,11 +1,13 @@
 package io.nodewright.simulation.operator;
 
 import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.port.ServerClock;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.time.Coroutine;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -22,7 +24,8 @@ final class SimulatedScheduler implements Scheduler {
   private final Set<Coroutine> tasks = new LinkedHashSet<>();
   private @Nullable Coroutine current;
   private ReconcileOrigin cause = new ReconcileOrigin("", Instant.EPOCH);
-  private Duration clockSkew = Duration.ZERO;
+  private final ServerClock clock;
+  private Duration clockSkew;
   private Instant frozenUntil = Instant.MIN;
   private boolean dead;
   private long draws;
@@ -31,15 +34,18 @@ final class SimulatedScheduler implements Scheduler {
   /// that invariants can trace each write to its reconcile.
   record ReconcileOrigin(String nodeWright, Instant decidedAt) {}
 
-  SimulatedScheduler(EventQueue queue, SeededRandom random) {
+  SimulatedScheduler(EventQueue queue, SeededRandom random, Duration clockSkew) {
     this.queue = queue;
     this.random = random;
     this.started = queue.now();
+    this.clockSkew = clockSkew;
+    this.clock = new ServerClock(() -> queue.now().plus(this.clockSkew), this::nanoTime);
+    readServerClock();
   }
 
   @Override
   public Instant instant() {
-    return queue.now().plus(clockSkew);
+    return clock.instant();
   }
 
   @Override
@@ -114,6 +120,11 @@ final class SimulatedScheduler implements Scheduler {
 
   void shiftClock(Duration by) {
     clockSkew = by;
+    readServerClock();
+  }
+
+  private void readServerClock() {
+    clock.observe(queue.now().truncatedTo(ChronoUnit.SECONDS), Duration.ZERO);
   }
 
   void freeze(Instant until) {

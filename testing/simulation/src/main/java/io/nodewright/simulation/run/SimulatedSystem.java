@@ -75,6 +75,11 @@ public final class SimulatedSystem {
           }
 
           @Override
+          public Duration clockSkew(String machine) {
+            return scenario.clockSkew(machine);
+          }
+
+          @Override
           public PodAdmission pod(PodInfo pod) {
             return others.rejection(pod).orElseGet(() -> super.pod(pod));
           }

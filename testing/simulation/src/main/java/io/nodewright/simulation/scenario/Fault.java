@@ -140,4 +140,7 @@ public sealed interface Fault {
     DEAD_KUBELET,
     NO_BOOT
   }
+
+  /// For the whole run, the clock of each kubelet and operator process is off by up to `most`.
+  record SkewedClocks(Duration most) implements Fault {}
 }

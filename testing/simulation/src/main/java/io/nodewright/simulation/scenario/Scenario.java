@@ -3,8 +3,10 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.simulation.controller.Workload;
+import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +86,14 @@ public record Scenario(
         seed, settings, nodes, policies, nodeWrights, workloads, others, until, maintenance);
   }
 
+  /// A copy with a further fault, from the start until the faults end.
+  public Scenario withFault(Fault fault) {
+    int id = disturbances.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
+    List<Disturbance> all = new ArrayList<>(disturbances);
+    all.addFirst(new Disturbance.FaultWindow(id, Duration.ZERO, faultsEnd, fault));
+    return with(all);
+  }
+
   /// Whether a fault of this type is injected at any time.
   public boolean has(Class<? extends Fault> type) {
     return disturbances.stream()
@@ -101,6 +111,16 @@ public record Scenario(
                     ? Stream.of(balancer)
                     : Stream.empty())
         .findFirst();
+  }
+
+  /// How far the clock of a node or an operator process is ahead of the control plane's.
+  public Duration clockSkew(String machine) {
+    for (Disturbance each : disturbances) {
+      if (each instanceof Disturbance.FaultWindow(_, _, _, Fault.SkewedClocks(Duration most))) {
+        return new SeededRandom(seed).between(most.negated(), most, "clock", machine);
+      }
+    }
+    return Duration.ZERO;
   }
 
   /// A node to create.

@@ -1,6 +1,7 @@
 package io.nodewright.simulation.scenario;
 
 import io.nodewright.simulation.random.SeededRandom;
+import java.time.Duration;
 import java.util.Arrays;
 
 /// The kinds of scenario that `--only` selects.
@@ -65,7 +66,10 @@ public enum ScenarioKind {
   }
 
   public Scenario scenario(long seed) {
-    return ReorderingGenerator.extend(base(seed));
+    Scenario scenario = ReorderingGenerator.extend(base(seed));
+    return new SeededRandom(seed).roll(3, "skewed clocks") == 0
+        ? scenario.withFault(new Fault.SkewedClocks(Duration.ofMinutes(5)))
+        : scenario;
   }
 
   private Scenario base(long seed) {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class SimulatedSchedulerTest {
   private final EventQueue queue = new EventQueue(Instant.EPOCH);
-  private final SimulatedScheduler scheduler = new SimulatedScheduler(queue, new SeededRandom(1));
+  private final SimulatedScheduler scheduler =
+      new SimulatedScheduler(queue, new SeededRandom(1), Duration.ZERO);
   private final List<String> log = new ArrayList<>();
 
   @Test

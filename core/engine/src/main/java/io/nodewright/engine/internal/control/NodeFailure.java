@@ -40,6 +40,8 @@ public record NodeFailure(
     /// An image pull or a health check keeps failing, and no retry limit or timeout will end it
     /// soon.
     PERSISTENT,
+    /// The node has failed before, and is running the stage again.
+    RETRYING,
     /// The node has stayed down since its host changed.
     UNREACHABLE,
     /// The Node was deleted after its host changed, and before it passed.
@@ -149,7 +151,9 @@ public record NodeFailure(
                                 .formatted(each.key().stage().word(), each.key().ref().shown()))
                     .orElse("after its host changed")),
         since,
-        timeout.isPositive() ? since.plus(timeout) : Instant.MAX);
+        timeout.isPositive() && node.node().times().notReadySince().isAfter(Instant.EPOCH)
+            ? since.plus(timeout)
+            : Instant.MAX);
   }
 
   /// The node's failures that count now.

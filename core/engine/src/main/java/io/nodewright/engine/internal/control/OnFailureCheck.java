@@ -14,7 +14,6 @@ import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.revision.NodeRun;
-import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.rollout.RolloutNode;
@@ -83,7 +82,7 @@ public final class OnFailureCheck implements AdmissionCheck {
         retried.add(
             new NodeFailure(
                 node.name(),
-                NodeFailure.Kind.FINAL,
+                NodeFailure.Kind.RETRYING,
                 "",
                 "node " + node.name() + " failed, and its retry has not completed",
                 Instant.EPOCH,
@@ -175,14 +174,9 @@ public final class OnFailureCheck implements AdmissionCheck {
   }
 
   private String cause() {
-    ReconcileContext context = scope.context();
-    boolean noTarget =
-        context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK
-            && !context.view().rollback().active()
-            && context.revision().stored().rollbackTarget(context.revision().id()).isEmpty();
     return "the rollout stopped because "
         + failures.getFirst().cause()
-        + (noTarget ? " (there is no completed revision to roll back to)" : "");
+        + new RollbackTrigger(scope).whyNotDue(failures).map(why -> " (" + why + ")").orElse("");
   }
 
   private String remedy() {

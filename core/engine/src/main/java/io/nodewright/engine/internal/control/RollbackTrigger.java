@@ -14,7 +14,6 @@ import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,9 +21,7 @@ import java.util.Optional;
 /// Decides when `onFailure: Rollback` takes effect, by writing the annotation `rolled-back`, and
 /// when that annotation is obsolete.
 final class RollbackTrigger {
-  /// The tolerance for comparing a node's start time, from the operator's clock, with a Job's, from
-  /// the API server's.
-  private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+  private static final String COMPLETED = "the revision had already completed";
 
   private final ReconcileContext context;
   private final CurrentRevision current;
@@ -62,50 +59,85 @@ final class RollbackTrigger {
 
   /// The rollback that these failures call for, even if the NodeWright is paused.
   Optional<AutomaticRollback> due(List<NodeFailure> failures) {
-    return current
-        .stored()
-        .rollbackTarget(current.id())
-        .filter(_ -> armed())
-        .flatMap(
-            target ->
-                failures.stream()
-                    .filter(each -> causedSince(target, each))
-                    .findFirst()
-                    .map(each -> new AutomaticRollback(current.id(), target.id(), each.cause())));
+    return failures.stream()
+        .filter(each -> enabled() && obstacle(each).isEmpty())
+        .findFirst()
+        .map(
+            each -> new AutomaticRollback(current.id(), target().orElseThrow().id(), each.cause()));
   }
 
-  private boolean armed() {
-    return context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK
-        && current.delivered()
-        && !current.restores(context.view().rollback());
+  /// Why `Rollback` acts as `Stop` for these failures; empty if it does not, or is not set.
+  Optional<String> whyNotDue(List<NodeFailure> failures) {
+    return enabled() && due(failures).isEmpty() ? obstacle(failures.getFirst()) : Optional.empty();
   }
 
-  /// Whether the changes since `earlier` can have caused the failure. Once the revision has
-  /// completed, that is true only of a node that fails while it soaks. One broken host that joins
+  private boolean enabled() {
+    return context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK;
+  }
+
+  private Optional<RevisionView> target() {
+    return current.stored().rollbackTarget(current.id());
+  }
+
+  /// Why the failure causes no rollback; empty if it causes one.
+  private Optional<String> obstacle(NodeFailure failure) {
+    if (context.view().rollback().automatic() || current.restores(context.view().rollback())) {
+      return Optional.of("a rollback is not itself rolled back");
+    }
+    if (target().isEmpty()) {
+      return Optional.of("there is no completed revision to roll back to");
+    }
+    String reason =
+        current.delivered()
+            ? whyBlameless(failure)
+            : "the latest config edit has reached no node yet";
+    return reason.isEmpty()
+        ? Optional.empty()
+        : Optional.of("there is no rollback, because " + reason);
+  }
+
+  /// Why the revision is not blamed for the failure; empty if it is. Once the revision has
+  /// completed, it is blamed only for a node that fails while it soaks. One broken host that joins
   /// later must not roll back the fleet.
-  private boolean causedSince(RevisionView earlier, NodeFailure failure) {
+  private String whyBlameless(NodeFailure failure) {
     if (failure.kind() == NodeFailure.Kind.DELETED) {
       // Wait until the loss is stored, because a cache can lack a Node that exists.
-      return !current.complete()
-          && current
-              .attempts()
-              .entries()
-              .containsValue(new AttemptLog.Entry(failure.node(), AttemptLog.State.LOST));
+      AttemptLog.Entry lost = new AttemptLog.Entry(failure.node(), AttemptLog.State.LOST);
+      if (!current.attempts().entries().containsValue(lost)) {
+        return "the deletion is not confirmed yet";
+      }
+      return current.complete() ? COMPLETED : "";
     }
     NodeView node = Objects.requireNonNull(context.snapshot().nodes().get(failure.node()));
     NodeRun run = NodeAttempts.run(new NodeContext(context, node));
-    if (!run.startedStage() || failure.since().isBefore(run.started().minus(CLOCK_SKEW))) {
-      return false;
+    if (!run.startedStage()) {
+      return "this revision has run nothing on that node";
     }
-    String name = failure.packageName();
-    if (name.isEmpty()) {
-      boolean downBefore =
-          !node.ready() && current.attempts().lists(node.uid(), AttemptLog.State.UNHEALTHY_BEFORE);
-      return !downBefore
-          && (!current.complete() || !run.started().isAfter(current.state().ended()));
+    return failure.packageName().isEmpty()
+        ? whyBlamelessForNode(failure, node, run)
+        : whyBlamelessForPackage(failure.packageName(), run);
+  }
+
+  private String whyBlamelessForNode(NodeFailure failure, NodeView node, NodeRun run) {
+    if (failure.kind() == NodeFailure.Kind.RETRYING) {
+      return "that retry may succeed";
     }
-    return !current.complete()
-        && !Objects.equals(
-            earlier.packages().get(name), context.view().spec().packages().get(name));
+    if (failure.since().isBefore(run.started())
+        || (!node.ready()
+            && current.attempts().lists(node.uid(), AttemptLog.State.UNHEALTHY_BEFORE))) {
+      return "the node was unhealthy before this revision reached it";
+    }
+    return current.complete() && run.started().isAfter(current.state().ended()) ? COMPLETED : "";
+  }
+
+  private String whyBlamelessForPackage(String name, NodeRun run) {
+    if (current.complete()) {
+      return COMPLETED;
+    }
+    if (Objects.equals(
+        target().orElseThrow().packages().get(name), context.view().spec().packages().get(name))) {
+      return "package %s is the same in the last completed revision".formatted(name);
+    }
+    return run.mayHaveStarted(name) ? "" : "an earlier revision started that stage";
   }
 }

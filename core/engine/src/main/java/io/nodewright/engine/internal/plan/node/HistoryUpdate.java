@@ -101,7 +101,7 @@ public final class HistoryUpdate {
                 action instanceof Action.DeleteJob(JobFacts job, _)
                     && !job.key().inspects()
                     && !job.key().stage().isInterrupt()
-                    && !job.created().isBefore(run.started())
+                    && run.mayHaveStarted(job.key().ref().name())
                     && !(job.phase() instanceof JobPhase.Complete)
                     && job.attempts().stream().anyMatch(each -> AttemptClass.of(each).genuine()));
   }
