@@ -264,4 +264,18 @@ class OutboxTest {
     assertQueues("stalled RolloutStopped");
     assertQueues();
   }
+
+  /// With other keys than release 19182c89 stored, an upgrade would send notifications again.
+  @Test
+  void theStoredKeysNeverChange() {
+    rollout.revision(1, 1, Result.COMPLETE);
+    rollout.awaitsApproval("1");
+    rollout.condition("Drifted", "DriftDetected");
+
+    outbox = outbox.observe(rollout.observed(), CHAT, rollout.now);
+
+    assertEquals(
+        "{\"uid\":{\"milestones\":[\"861409168783ce51\",\"1fd31b44ad72cf0b\",\"e4499d1873048362\"],\"problems\":{\"id1/drifted/DriftDetected\":\"1970-01-01T00:00:00Z\"}}}",
+        JsonMapper.shared().writeValueAsString(outbox.reported()));
+  }
 }

@@ -52,7 +52,9 @@ public final class InterruptId {
 
   private static String commands(Interrupt.Of interrupt) {
     Fingerprint print = new Fingerprint();
-    print.add(interrupt.shown());
+    List<String> services = interrupt.services();
+    print.add(
+        interrupt.type().word() + (services.isEmpty() ? "" : " " + Fingerprint.text(services)));
     return print.hex().substring(8);
   }
 }

@@ -7,8 +7,8 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.names.Fingerprint;
 import java.time.Duration;
-import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// Identifies a revision by its content, so that the ID is the same in every cluster.
 ///
@@ -40,7 +40,12 @@ public final class RevisionId {
     spec.env().forEach(variable -> add("env", variable.definition()));
     if (spec.resources()
         instanceof Resources.Given(var cpu, var maxCpu, var memory, var maxMemory)) {
-      add("resources", List.of(cpu, maxCpu, memory, maxMemory).toString());
+      add(
+          "resources",
+          Fingerprint.text(
+              Stream.of(cpu, maxCpu, memory, maxMemory)
+                  .map(each -> Fingerprint.text(each.value()))
+                  .toList()));
     }
     add("gracefulShutdown", spec.gracefulShutdown());
     add("stageTimeout", spec.stageTimeout());
@@ -49,17 +54,17 @@ public final class RevisionId {
     InspectionSettings inspection = spec.inspection();
     add("interrupt.when", inspection.optionalInterrupt() ? "Required" : "");
     inspection.optionalConfigInterrupts().forEach(key -> add("configInterrupts.when", key));
-    add("recheck.every", inspection.rechecks() ? inspection.recheckEvery().toString() : "");
+    add("recheck.every", inspection.rechecks() ? Fingerprint.text(inspection.recheckEvery()) : "");
     add("recheck.onDrift", inspection.repairs() ? "Repair" : "");
   }
 
   private void add(String field, Interrupt.Of interrupt) {
-    add(field, interrupt.type().word() + interrupt.services());
+    add(field, interrupt.type().word() + Fingerprint.text(interrupt.services()));
   }
 
   private void add(String field, Limit limit) {
     if (limit instanceof Limit.Given(Duration duration)) {
-      add(field, duration.toString());
+      add(field, Fingerprint.text(duration));
     }
   }
 
