@@ -284,19 +284,6 @@ class JobBackOffTest extends InspectionFixture {
   }
 
   @Test
-  void aNewAgentDoesNotReplaceAHealthyJob() {
-    fleet
-        .nodeWright(spec(live()))
-        .settle()
-        .settings(Fixtures.settings().toBuilder().agentImage("example/agent:8.0.0").build())
-        .settle();
-    assertEquals(1, ran("n1").size());
-
-    fleet.failAttempt("n1", "app").settle();
-    assertEquals(2, ran("n1").size());
-  }
-
-  @Test
   void anEditIsTriedOnAFullNodeBeforeItsWindow() {
     closeWindowFor(DAY);
     fleet.nodeWright(spec(app("1.0.0").whenRequired()));
@@ -382,16 +369,6 @@ class JobBackOffTest extends InspectionFixture {
 
     assertEquals(
         "stage apply is waiting for the injected container vault", fleet.waitMessage("n1", "app"));
-  }
-
-  @Test
-  void aNewAgentReplacesAJobWhoseContainerCannotBeCreated() {
-    fleet.nodeWright(spec(live())).settle().waiting("n1", "app", "CreateContainerError").settle();
-
-    fleet.settings(Fixtures.settings().toBuilder().agentImage("example/agent:8.0.0").build());
-    fleet.settle();
-
-    assertEquals(2, ran("n1").size());
   }
 
   @Test

@@ -1076,7 +1076,7 @@ public final class TestFleet {
         JobFacts.builder(job.key(), name(job.key()), "job-" + ++serial, now)
             .template(
                 JobTemplate.of(
-                    job.spec(), job.key().stage(), "example/agent:7.0.0", job.configKeys()))
+                    job.spec(), job.key().stage(), settings.agentImage(), job.configKeys()))
             .ownerUid(job.nodeWrightUid())
             .build());
   }
@@ -1111,10 +1111,12 @@ public final class TestFleet {
                 new JobTemplate(
                     List.of(InterruptEvidence.CONTAINER),
                     job.host().pulledImage(),
-                    job.host().agentImage("example/agent:7.0.0"),
+                    job.host().agentImage(settings.agentImage()),
                     List.of(),
                     new Resources.Unset(),
-                    new TreeSet<>()))
+                    new TreeSet<>(),
+                    "",
+                    new JobTemplate.Requested("", "", !job.host().agentImageOverride().isEmpty())))
             .ownerUid(job.nodeWrightUid())
             .covers(job.covers())
             .restartAllowance(job.allowance())

@@ -2,6 +2,7 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.BiFunction;
 
 /// Whether to keep or delete an existing Job of the NodeWright.
@@ -13,7 +14,7 @@ public sealed interface JobFate {
   record Delete(String why) implements JobFate {}
 
   /// Delete a failed Job and retry its stage, because the package's spec has changed since the
-  /// failure.
+  /// failure, or an agent that could not start has been replaced.
   record Reopen(String why) implements JobFate {}
 
   /// Decides about one Job. A finished Job is always kept until its result is recorded.
@@ -53,6 +54,12 @@ public sealed interface JobFate {
       }
     }
     return fate;
+  }
+
+  /// The notes that an unfinished Job needs so that [#of] can still decide once its pods are gone.
+  /// Empty if its notes are up to date.
+  static Optional<SortedSet<String>> notesToStore(JobFacts job) {
+    return AgentStart.changedNotes(job);
   }
 
   /// How a package has left a running or failed interrupt; empty if it still waits for that Job.
@@ -97,18 +104,9 @@ public sealed interface JobFate {
     if (spec.get().undo() != PackageSpec.Undo.NONE && !stage.isUninstall()) {
       return new Delete("its package is being rolled back");
     }
-    JobTemplate template = wanted.apply(job, spec.get());
-    // An upgrade of the operator brings a new agent, which is no reason to kill a healthy stage.
-    boolean keepsAgent =
-        spec.get().agentImageOverride().isEmpty()
-            && !job.template().requested().ownAgent()
-            && entry.get().restarts() == 0
-            && PullFailure.of(job).isEmpty()
-            && job.attempts().stream().noneMatch(Evidence::awaitsCreation);
-    return matches(
-            job, keepsAgent ? template.withAgentImage(job.template().agentImage()) : template)
-        ? new Keep()
-        : new Delete("the spec of the package has changed");
+    return change(job, spec.get(), wanted.apply(job, spec.get()))
+        .<JobFate>map(Delete::new)
+        .orElseGet(Keep::new);
   }
 
   private static JobFate ofFinished(
@@ -128,18 +126,29 @@ public sealed interface JobFate {
       return complete ? new Keep() : new Delete("its stage has completed since");
     }
     if (record.at(stage, StageState.ERRORING) && !complete) {
-      boolean edited = spec.isPresent() && !matches(job, wanted.apply(job, spec.get()));
-      return edited
-          ? new Reopen("the spec of the package has changed since it failed")
-          : new Keep();
+      return spec.flatMap(each -> change(job, each, wanted.apply(job, each)))
+          .<JobFate>map(why -> new Reopen(why + " since it failed"))
+          .orElseGet(Keep::new);
     }
     return new Delete("its stage must run again");
   }
 
-  /// Whether the Job matches the spec. For an interrupt Job, only the agent image is compared.
-  private static boolean matches(JobFacts job, JobTemplate wanted) {
-    return job.key().stage().isInterrupt()
-        ? job.template().agentImage().equals(wanted.agentImage())
-        : job.template().matches(wanted);
+  /// The change that calls for a new Job, if any. For an interrupt, only the agent is compared.
+  ///
+  /// A retry can drain and reboot the node, and resume a stopped rollout. An upgrade of the
+  /// operator asks for none of that, so its agent counts only if the Job's own could not start.
+  private static Optional<String> change(JobFacts job, PackageSpec spec, JobTemplate wanted) {
+    JobTemplate actual = job.template();
+    boolean otherAgent = !actual.agentImage().equals(wanted.agentImage());
+    boolean overridden = actual.requested().ownAgent() || !spec.agentImageOverride().isEmpty();
+    boolean sameWork =
+        job.key().stage().isInterrupt()
+            || actual.matches(wanted.withAgentImage(actual.agentImage()));
+    if (!sameWork || (otherAgent && overridden)) {
+      return Optional.of("the spec of the package has changed");
+    }
+    return otherAgent && AgentStart.failed(job)
+        ? Optional.of("its agent could not start, and the agent image has changed")
+        : Optional.empty();
   }
 }

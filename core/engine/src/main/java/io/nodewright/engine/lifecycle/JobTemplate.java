@@ -31,7 +31,8 @@ public record JobTemplate(
       Fingerprint amounts = new Fingerprint();
       if (resources
           instanceof Resources.Given(var cpu, var cpuLimit, var memory, var memoryLimit)) {
-        List.of(cpu, cpuLimit, memory, memoryLimit).forEach(each -> amounts.add(each.toString()));
+        List.of(cpu, cpuLimit, memory, memoryLimit)
+            .forEach(each -> amounts.add(Fingerprint.text(each.value())));
       }
       return new Requested(variables.hex(), amounts.hex(), false);
     }
@@ -88,13 +89,16 @@ public record JobTemplate(
   ///   is held back, and mounting a missing key would keep the pod from starting.
   public static JobTemplate of(
       PackageSpec spec, Stage stage, String operatorAgentImage, SortedSet<String> deliveredKeys) {
+    Requested hashes = Requested.of(spec.env(), spec.resources());
     return new JobTemplate(
         containerNames(spec.name(), stage),
         spec.pulledImage(),
         spec.agentImage(operatorAgentImage),
         spec.env(),
         spec.resources(),
-        deliveredKeys);
+        deliveredKeys,
+        "",
+        new Requested(hashes.env, hashes.resources, !spec.agentImageOverride().isEmpty()));
   }
 
   /// The names of the containers that copy the package, run the stage and check it, such as

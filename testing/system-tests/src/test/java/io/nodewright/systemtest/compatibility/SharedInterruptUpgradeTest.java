@@ -79,8 +79,8 @@ class SharedInterruptUpgradeTest {
   }
 
   @ParameterizedTest(name = "the Job has failed: {0}; the agent changes: {1}")
-  @CsvSource({"true, false", "false, false", "true, true"})
-  void onlyANewAgentRetriesTheInterruptAndEachRemedyWorks(boolean failed, boolean newAgent)
+  @CsvSource({"true, false", "false, true", "true, true"})
+  void theUpgradeRetriesNoInterruptAndEachRemedyWorks(boolean failed, boolean newAgent)
       throws IOException {
     failUnderTheRelease(failed);
     Set<String> interrupts = jobs(INTERRUPT);
@@ -90,18 +90,7 @@ class SharedInterruptUpgradeTest {
 
     try (OperatorProcess _ = ChartRelease.install(sandbox, values).startOperator()) {
       untilAll("the second package shows the failure", each -> erroring(each) == 2);
-      if (newAgent) {
-        Await.until(
-            "every interrupt has a new Job",
-            TIMEOUT,
-            Duration.ofSeconds(1),
-            () ->
-                jobs(INTERRUPT).stream().filter(uid -> !interrupts.contains(uid)).count()
-                    == interrupts.size());
-        untilAll("the retries fail too", each -> erroring(each) == 2);
-      } else {
-        assertEquals(interrupts, jobs(INTERRUPT));
-      }
+      assertEquals(interrupts, jobs(INTERRUPT));
       assertEquals(others, jobs(INTERRUPT.negate()));
 
       for (Remedy each : Remedy.values()) {

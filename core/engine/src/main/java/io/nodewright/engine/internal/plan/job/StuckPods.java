@@ -8,6 +8,7 @@ import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobFate;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PodRejection;
 import java.time.Duration;
@@ -39,10 +40,13 @@ public final class StuckPods {
   public static void emit(NodeContext node, NodePlanBuilder work, JobFacts job, Evidence evidence) {
     StuckPods pods = new StuckPods(node, work, job);
     Optional<PodEviction> eviction = newEviction(job, node.context().now());
+    Optional<SortedSet<String>> agentStart = JobFate.notesToStore(job);
     if (eviction.isPresent()) {
       work.then(new Action.NoteOnJob(job, eviction.get().addTo(job.notes())));
-    } else if (evidence.stuck()) {
+    } else if (evidence.stuck() && !job.notes().contains(noteKey(evidence))) {
       pods.cannotStart(evidence);
+    } else if (agentStart.isPresent()) {
+      work.then(new Action.NoteOnJob(job, agentStart.get()));
     } else if (noPodCheckAt(job).filter(at -> !at.isAfter(node.context().now())).isPresent()) {
       pods.reportNoPod();
     }
@@ -89,16 +93,16 @@ public final class StuckPods {
         && PodRejection.of(job.notes()).filter(each -> !each.message().isEmpty()).isEmpty();
   }
 
+  private static String noteKey(Evidence evidence) {
+    return (evidence.pullFailure() ? "ImagePullFailed " : "ContainerNotStarted ")
+        + evidence.inTrouble();
+  }
+
   private void cannotStart(Evidence evidence) {
-    String action = evidence.pullFailure() ? "ImagePullFailed" : "ContainerNotStarted";
-    String noteKey = action + " " + evidence.inTrouble();
-    if (job.notes().contains(noteKey)) {
-      return;
-    }
     work.emit(
         evidence.pullFailure() ? EventType.IMAGE_PULL_FAILED : EventType.CONTAINER_NOT_STARTED,
         note(evidence.cause()));
-    addNote(noteKey);
+    addNote(noteKey(evidence));
   }
 
   private void reportNoPod() {
@@ -117,7 +121,7 @@ public final class StuckPods {
   }
 
   private void addNote(String noteKey) {
-    SortedSet<String> told = new TreeSet<>(job.notes());
+    SortedSet<String> told = new TreeSet<>(JobFate.notesToStore(job).orElse(job.notes()));
     told.add(noteKey);
     work.then(new Action.NoteOnJob(job, told)); // after the event, so a crash cannot lose the event
   }
