@@ -29,7 +29,7 @@ public final class Conversion {
         target.putObject("metadata").put("name", name(source)).putObject("annotations");
     annotations.put(Keys.MIRRORED_FROM, name(source));
     annotations.put(Keys.MIRRORED_GENERATION, Long.toString(generation(source)));
-    annotations.put(Keys.MIRRORED_SPEC, SpecFingerprint.of(kind, source));
+    annotations.put(Keys.MIRRORED_SPEC, SpecFingerprint.of(source));
     if (kind == LegacyKind.SKYHOOK) {
       flowControl(source).forEach(annotations::put);
       ObjectNode stopped = stoppedCompartments(source);
@@ -41,21 +41,20 @@ public final class Conversion {
   }
 
   /// A JSON Patch that updates a target created from this source, if the source has since changed.
+  /// Otherwise it only replaces the fingerprint of an earlier release.
   ///
   /// A target that a user has edited is overwritten only if the source's generation has increased,
   /// which can happen after a rollback to the Skyhook operator. Merely recreating the source, by a
   /// Helm hook or from a backup, never reverts the user's edits.
   public static Optional<String> update(JsonNode source, JsonNode target) {
-    LegacyKind kind = kindOf(target);
-    String wanted = SpecFingerprint.of(kind, source);
-    String current = SpecFingerprint.of(kind, target);
-    String mirrored = annotation(target, Keys.MIRRORED_SPEC);
-    String recorded = annotation(target, Keys.MIRRORED_GENERATION);
-    boolean newer =
-        recorded.matches("[0-9]{1,18}") && generation(source) > Long.parseLong(recorded);
+    String wanted = SpecFingerprint.of(source);
     if (annotation(target, Keys.MIRRORED_FROM).isEmpty()
-        || wanted.equals(mirrored)
-        || !(newer || current.equals(mirrored) || current.equals(wanted))) {
+        || wanted.equals(annotation(target, Keys.MIRRORED_SPEC))) {
+      return Optional.empty();
+    }
+    MirrorChanges changes = new MirrorChanges(kindOf(target), source, target);
+    boolean copies = differ(source, target) && !changes.sourceUnchanged();
+    if (copies && !changes.sourceIsNewer() && !changes.targetUnedited()) {
       return Optional.empty();
     }
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
@@ -63,7 +62,7 @@ public final class Conversion {
     operation(patch, "test", "/metadata/generation").put("value", generation(target));
     annotate(patch, Keys.MIRRORED_GENERATION, Long.toString(generation(source)));
     annotate(patch, Keys.MIRRORED_SPEC, wanted);
-    if (!current.equals(wanted)) {
+    if (copies) {
       flowControl(source).forEach((key, value) -> annotate(patch, key, value));
       operation(patch, "add", "/spec").set("value", spec(source));
     }
@@ -73,15 +72,13 @@ public final class Conversion {
   /// Whether the specs differ because of a change to the source that [#update] will not copy.
   public static boolean conflicts(JsonNode source, JsonNode target) {
     return differ(source, target)
-        && !SpecFingerprint.of(kindOf(target), source)
-            .equals(annotation(target, Keys.MIRRORED_SPEC))
+        && !SpecFingerprint.of(source).equals(annotation(target, Keys.MIRRORED_SPEC))
         && update(source, target).isEmpty();
   }
 
   /// Whether the two specs differ semantically.
   public static boolean differ(JsonNode source, JsonNode target) {
-    return !SpecFingerprint.of(kindOf(target), source)
-        .equals(SpecFingerprint.of(kindOf(target), target));
+    return !SpecFingerprint.of(source).equals(SpecFingerprint.of(target));
   }
 
   private static LegacyKind kindOf(JsonNode target) {
@@ -195,7 +192,7 @@ public final class Conversion {
     return stopped;
   }
 
-  private static long generation(JsonNode object) {
+  static long generation(JsonNode object) {
     return object.at("/metadata/generation").asLong(1);
   }
 

@@ -64,7 +64,7 @@ public record LegacyRules(
     if (Conversion.terminating(updated)) {
       return Review.ACCEPTED;
     }
-    boolean sameSpec = SpecFingerprint.of(kind, stored).equals(SpecFingerprint.of(kind, updated));
+    boolean sameSpec = SpecFingerprint.of(stored).equals(SpecFingerprint.of(updated));
     boolean sameFlowControl =
         kind == LegacyKind.POLICY
             || Conversion.flowControl(stored).equals(Conversion.flowControl(updated));
