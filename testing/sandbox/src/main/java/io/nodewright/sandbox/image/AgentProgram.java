@@ -5,6 +5,8 @@ import io.nodewright.sandbox.process.FolderCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -74,6 +76,23 @@ public final class AgentProgram {
     }
     start.addAll(List.of("-cp", inContainer(jars), MAIN));
     return start;
+  }
+
+  /// Has another build's [Catalog] write its packages into `layer`.
+  static void installLibrary(List<Path> classPath, Path layer) throws IOException {
+    URL[] urls = new URL[classPath.size()];
+    for (int i = 0; i < urls.length; i++) {
+      urls[i] = classPath.get(i).toUri().toURL();
+    }
+    // With the default parent, this build's classes and packages would be found first.
+    try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
+      loader
+          .loadClass(Catalog.class.getName())
+          .getMethod("install", Path.class)
+          .invoke(null, layer);
+    } catch (ReflectiveOperationException e) {
+      throw new IOException("cannot install the standard library of " + classPath, e);
+    }
   }
 
   private static List<String> command(Path java) {

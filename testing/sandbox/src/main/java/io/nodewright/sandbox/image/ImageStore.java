@@ -73,9 +73,22 @@ public final class ImageStore {
     addAgent(reference, AgentProgram.currentBuild());
   }
 
-  /// Adds the agent of another build.
+  /// Adds the agent of another build, without a standard library.
   public void addAgent(String reference, List<Path> classPath) throws IOException {
+    putAgent(reference, classPath, newLayer());
+  }
+
+  /// Adds the agent of another build, with that build's standard library.
+  ///
+  /// @param libraryClassPath the build's library module and its dependencies
+  public void addAgent(String reference, List<Path> classPath, List<Path> libraryClassPath)
+      throws IOException {
     Path layer = newLayer();
+    AgentProgram.installLibrary(libraryClassPath, layer);
+    putAgent(reference, classPath, layer);
+  }
+
+  private void putAgent(String reference, List<Path> classPath, Path layer) throws IOException {
     List<String> command = AgentProgram.install(classPath, layer, AGENT_CACHES);
     put(reference, List.of(layer), Image.Ground.USR_AND_JDK, Image.Config.running(command));
   }

@@ -1,5 +1,6 @@
 package io.nodewright.systemtest.compatibility;
 
+import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.binaries.ProgramCache;
 import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.FolderRemoval;
@@ -41,6 +42,15 @@ record ReleaseBuild(Path root) {
   List<Path> classPath(String module) throws IOException {
     try (Stream<Path> files = Files.walk(directory(module).resolve("target"))) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    }
+  }
+
+  /// Adds the release's agent image. Its library is in the operator's jars, not in the agent's.
+  void addAgent(Sandbox sandbox, String reference) throws IOException {
+    if (Files.isDirectory(classes("library"))) {
+      sandbox.images().addAgent(reference, classPath("agent"), classPath("operator"));
+    } else {
+      sandbox.images().addAgent(reference, classPath("agent"));
     }
   }
 

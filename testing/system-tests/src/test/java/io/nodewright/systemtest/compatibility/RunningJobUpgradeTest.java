@@ -52,7 +52,7 @@ class RunningJobUpgradeTest {
               previous.root().resolve("chart"),
               List.of(
                   "controllerManager.manager.agent.repository=nodewright.local/previous-agent"));
-      sandbox.images().addAgent(installed.agentImage());
+      previous.addAgent(sandbox, installed.agentImage());
       try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
         sandbox.apply(MANIFEST);
         Await.until("the stage runs", TIMEOUT, () -> Files.exists(log));
