@@ -17,21 +17,28 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Release 82773312 keeps no attempt log. An upgrade from it during a pending approval or a
-/// rollback must rerun nothing, and start no further node.
+/// An upgrade during a pending approval or a rollback must rerun nothing, and start no further
+/// node. The first two releases have neither, and 82773312 keeps no attempt log.
+@ParameterizedClass(name = "{0}")
+@EnumSource(value = Release.class, from = "THIRD")
 @Tag("slow")
 @Tag("sandbox")
 class HaltedRolloutsUpgradeTest {
 
-  private static final Path FIXTURES = Release.THIRD.fixtures().resolve("halted");
-
+  private final Release release;
+  private final Path fixtures;
   private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox =
       Sandbox.start(SandboxOptions.in(folder.path()).withNodes(4).withAudit());
   private final BlockedRollout rollouts = new HaltedRollouts(sandbox);
 
-  HaltedRolloutsUpgradeTest() throws IOException {}
+  HaltedRolloutsUpgradeTest(Release release) throws IOException {
+    this.release = release;
+    fixtures = release.fixtures().resolve("halted");
+  }
 
   @AfterEach
   void close() {
@@ -42,7 +49,7 @@ class HaltedRolloutsUpgradeTest {
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void fromTheRunningRelease() throws Exception {
-    ReleaseBuild previous = ReleaseBuild.provide(Release.THIRD);
+    ReleaseBuild previous = ReleaseBuild.provide(release);
     ChartRelease installed =
         ChartRelease.install(
             sandbox,
@@ -50,13 +57,13 @@ class HaltedRolloutsUpgradeTest {
             List.of(
                 "controllerManager.manager.agent.repository=nodewright.local/previous-agent",
                 "controllerManager.manager.env.jobBackoffLimit=0"));
-    sandbox.images().addAgent(installed.agentImage(), previous.classPath("agent"));
+    previous.addAgent(sandbox, installed.agentImage());
     try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
       rollouts.start();
       rollouts.awaitBlocked(Instant.EPOCH);
     }
-    if (Release.THIRD.recording()) {
-      StoredState.record(sandbox, FIXTURES);
+    if (release.recording()) {
+      StoredState.record(sandbox, fixtures);
     }
 
     assertTakesOver(ChartRelease.install(sandbox, List.of()));
@@ -65,7 +72,7 @@ class HaltedRolloutsUpgradeTest {
   @Test
   void fromRecordedState() throws Exception {
     ChartRelease chart = ChartRelease.install(sandbox, List.of());
-    StoredState.load(sandbox, FIXTURES);
+    StoredState.load(sandbox, fixtures);
 
     assertTakesOver(chart);
   }

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 enum Release {
   FIRST("d56e176"),
   SECOND("064cfaec"),
-  THIRD("82773312");
+  THIRD("82773312"),
+  FOURTH("19182c89");
 
   private final String commit;
 

@@ -38,7 +38,8 @@ class UpgradeTest {
     rollout =
         switch (release) {
           case FIRST -> new RebootRollout(startSandbox(3));
-          case SECOND, THIRD -> new ConfigEditRollout(startSandbox(ConfigEditRollout.NODES.size()));
+          case SECOND, THIRD, FOURTH ->
+              new ConfigEditRollout(startSandbox(ConfigEditRollout.NODES.size()));
         };
     sandbox = rollout.sandbox;
   }
@@ -59,7 +60,7 @@ class UpgradeTest {
             sandbox,
             previous.root().resolve("chart"),
             List.of("controllerManager.manager.agent.repository=nodewright.local/previous-agent"));
-    sandbox.images().addAgent(installed.agentImage(), previous.classPath("agent"));
+    previous.addAgent(sandbox, installed.agentImage());
     try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
       rollout.start();
       rollout.awaitBlocked(Instant.EPOCH);
