@@ -94,6 +94,10 @@ public final class Keys {
   /// runtime-required taint was removed.
   public static final String RUNTIME_REQUIRED_CORDON = PREFIX + "runtimeRequiredCordon";
 
+  /// Annotation: present if a NodeWright was deleted while NVSentinel had quarantined a node that
+  /// it had cordoned. The operator uncordons the node when the quarantine ends.
+  public static final String UNCORDON_AFTER_QUARANTINE = PREFIX + "uncordonAfterQuarantine";
+
   /// Annotation: present while the node has a runtime-required taint that the operator added.
   public static final String OWN_TAINT = PREFIX + "runtimeRequiredTaint";
 

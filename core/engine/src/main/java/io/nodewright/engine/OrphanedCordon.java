@@ -1,5 +1,6 @@
 package io.nodewright.engine;
 
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.util.ArrayList;
@@ -19,7 +20,8 @@ public record OrphanedCordon(NodeView node, String nodeWright) {
       node.records()
           .forEach(
               (name, record) -> {
-                if (record.cordons() && !snapshot.nodeWrights().containsKey(name)) {
+                if (new NodeCordon(node, record).held()
+                    && !snapshot.nodeWrights().containsKey(name)) {
                   orphans.add(new OrphanedCordon(node, name));
                 }
               });

@@ -1279,7 +1279,9 @@ public final class TestFleet {
                 m.scaleDown(),
                 m.unverified(),
                 m.disruption(),
-                m.doNotRepair()));
+                m.doNotRepair(),
+                m.quarantined(),
+                m.uncordonOwed()));
   }
 
   private void ownTaint(String node, boolean own) {
@@ -1292,7 +1294,9 @@ public final class TestFleet {
                 m.scaleDown(),
                 m.unverified(),
                 m.disruption(),
-                m.doNotRepair()));
+                m.doNotRepair(),
+                m.quarantined(),
+                m.uncordonOwed()));
   }
 
   private void disruption(String node, DisruptionRecord record) {
@@ -1308,7 +1312,9 @@ public final class TestFleet {
                 m.scaleDown(),
                 m.unverified(),
                 new ParsedAnnotation<>(text, record),
-                !record.rebooting().isEmpty()));
+                !record.rebooting().isEmpty(),
+                m.quarantined(),
+                m.uncordonOwed()));
   }
 
   private void scaleDown(String node, boolean prevented) {
@@ -1321,7 +1327,9 @@ public final class TestFleet {
                 new NodeMarks.ScaleDown(prevented, List.of(), List.of()),
                 m.unverified(),
                 m.disruption(),
-                m.doNotRepair()));
+                m.doNotRepair(),
+                m.quarantined(),
+                m.uncordonOwed()));
   }
 
   private void unverified(String node, SortedMap<String, HealthVerification> policies) {
@@ -1335,7 +1343,24 @@ public final class TestFleet {
                 m.scaleDown(),
                 new ParsedAnnotation<>(text, ByName.copyOf(policies)),
                 m.disruption(),
-                m.doNotRepair()));
+                m.doNotRepair(),
+                m.quarantined(),
+                m.uncordonOwed()));
+  }
+
+  TestFleet quarantine(String node, boolean on) {
+    return marks(
+        node,
+        m ->
+            new NodeMarks(
+                m.cordonClaims(),
+                m.ownTaint(),
+                m.scaleDown(),
+                m.unverified(),
+                m.disruption(),
+                m.doNotRepair(),
+                on,
+                m.uncordonOwed()));
   }
 
   private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {

@@ -21,7 +21,16 @@ public final class KubectlSuggestion {
     String ofPackage =
         packageName.isEmpty() ? resource : PLUGIN + "package status " + packageName + flag;
     return switch (verdict.reason()) {
-      case COMPLETE, STARTING, DISABLED, IGNORED, TAINTED, UNSUPPORTED_OS -> "";
+      case COMPLETE,
+          STARTING,
+          DISABLED,
+          IGNORED,
+          TAINTED,
+          TAINTED_AFTER_CHANGE,
+          QUARANTINED,
+          DESELECTED,
+          UNSUPPORTED_OS ->
+          "";
       case RUNNING, RETRYING, TIMED_OUT ->
           packageName.isEmpty() ? resource : PLUGIN + "package logs " + packageName + flag + onNode;
       case WAITS_FOR_BATCH, BUDGET_EXHAUSTED, ROLLOUT_STOPPED, WAITS_FOR_OTHERS ->

@@ -44,6 +44,9 @@ final class Forecast {
           Reason.DISABLED,
           Reason.IGNORED,
           Reason.TAINTED,
+          Reason.TAINTED_AFTER_CHANGE,
+          Reason.QUARANTINED,
+          Reason.DESELECTED,
           Reason.TIMED_OUT,
           Reason.POLICY_MISSING);
 

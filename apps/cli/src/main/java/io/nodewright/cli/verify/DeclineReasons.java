@@ -25,7 +25,11 @@ import java.util.stream.Collectors;
 public final class DeclineReasons {
   private static final Set<Reason> HOLDS =
       EnumSet.of(
-          Reason.TAINTED, Reason.WAITS_FOR_ORDER, Reason.POLICY_MISSING, Reason.SPEC_UNUSABLE);
+          Reason.TAINTED,
+          Reason.TAINTED_AFTER_CHANGE,
+          Reason.WAITS_FOR_ORDER,
+          Reason.POLICY_MISSING,
+          Reason.SPEC_UNUSABLE);
   private static final String UNEXPLAINED =
       "the operator dropped the request; the node may be changing, tainted or waiting for an earlier NodeWright";
 

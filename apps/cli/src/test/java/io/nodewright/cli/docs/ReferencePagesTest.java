@@ -43,6 +43,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void cordons() throws IOException {
+    assertCurrent("cordons.md", CordonReference.render());
+  }
+
+  @Test
   void settings() throws IOException, InvalidSettingsException {
     assertCurrent("settings.md", SettingsReference.render());
   }

@@ -55,11 +55,11 @@ final class WaitReasonReference {
         : forbidden.stream().map(WaitReasonReference::word).collect(Collectors.joining(", "));
   }
 
-  private static String word(Enum<?> constant) {
+  static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  private static String comment(String source, String declaration) {
+  static String comment(String source, String declaration) {
     return Pattern.compile("((?: +/// .*\\n)++) +" + declaration)
         .matcher(source)
         .results()

@@ -4,6 +4,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.pod.DrainBlockers;
 import io.nodewright.engine.action.Action.PatchNode;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.CordonRelease;
 import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -26,6 +27,8 @@ public final class NodePatches {
   private static final String ANNOTATIONS = "annotations";
   private static final String LABELS = "labels";
   private static final String UNSCHEDULABLE = JsonPatch.pointer("spec", "unschedulable");
+  private static final String UNCORDON_OWED =
+      JsonPatch.pointer("metadata", ANNOTATIONS, Keys.UNCORDON_AFTER_QUARANTINE);
 
   private NodePatches() {}
 
@@ -57,6 +60,19 @@ public final class NodePatches {
     List<PatchOperation> operations = new ArrayList<>();
     operations.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
     unverified(seen, policies, false, operations, operations);
+    return new JsonPatch(operations);
+  }
+
+  /// The patch that ends a cordon that was left for a quarantine. It fails if the Node has changed.
+  public static JsonPatch releaseLeftCordon(NodeView live) {
+    List<PatchOperation> operations = new ArrayList<>();
+    operations.add(
+        new PatchOperation.Test(
+            JsonPatch.pointer("metadata", "resourceVersion"), live.resourceVersion()));
+    operations.add(new PatchOperation.Remove(UNCORDON_OWED));
+    if (live.unschedulable()) {
+      operations.add(new PatchOperation.Remove(UNSCHEDULABLE));
+    }
     return new JsonPatch(operations);
   }
 
@@ -143,6 +159,12 @@ public final class NodePatches {
         if (uncordon && seen.unschedulable()) {
           tests.add(new PatchOperation.TestOn(UNSCHEDULABLE));
           changes.add(new PatchOperation.Remove(UNSCHEDULABLE));
+        } else if (!uncordon
+            && seen.marks().quarantined()
+            && CordonRelease.of(seen.cordon(action.nodeWright()))
+                instanceof CordonRelease.Uncordon) {
+          changes.add(
+              new PatchOperation.Add(UNCORDON_OWED, Keys.TRUE)); // the cordon has no other owner
         }
       }
       case NodeEdit.UnmarkPersistentCordon _ -> {

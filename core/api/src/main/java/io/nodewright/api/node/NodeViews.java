@@ -7,24 +7,20 @@ import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
-import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeTeardown;
-import io.nodewright.engine.snapshot.NodeTimes;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Converts Nodes to the engine's view. An instance is thread-safe and should be shared, because it
@@ -33,6 +29,10 @@ public final class NodeViews {
 
   private static final String NOT_READY = "/NotReady";
   private static final String ERRORING = "/Erroring";
+
+  /// NVSentinel sets this with an ordinary update, so it does not become a field manager of the
+  /// cordon.
+  private static final String QUARANTINED = "quarantineHealthEventIsCordoned";
 
   /// The per-NodeWright annotations, keyed by the prefix that precedes the NodeWright's name.
   private static final Map<String, NodeEdit.Key> ANNOTATIONS =
@@ -82,43 +82,7 @@ public final class NodeViews {
         status != null
             && NullDefaults.list(status.getConditions()).stream()
                 .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)),
-        teardown(node)
-            .withTimes(new NodeTimes(time(meta.getCreationTimestamp()), notReadySince(node))));
-  }
-
-  /// By the control plane's clock, which dates `Unknown`. The kubelet dates `False` by its own.
-  private static Instant notReadySince(Node node) {
-    NodeStatus status = node.getStatus();
-    return status == null
-        ? Instant.EPOCH
-        : NullDefaults.list(status.getConditions()).stream()
-            .filter(each -> "Ready".equals(each.getType()) && !holds(each))
-            .findFirst()
-            .map(
-                each ->
-                    "False".equals(each.getStatus())
-                        ? taintedNotReadyAt(node)
-                        : time(each.getLastTransitionTime()))
-            .orElse(Instant.EPOCH);
-  }
-
-  /// The taint that a Node gets when it registers has no time of its own.
-  private static Instant taintedNotReadyAt(Node node) {
-    return Stream.ofNullable(node.getSpec())
-        .flatMap(spec -> NullDefaults.list(spec.getTaints()).stream())
-        .filter(taint -> "node.kubernetes.io/not-ready".equals(taint.getKey()))
-        .map(
-            taint ->
-                time(
-                    taint.getTimeAdded() == null
-                        ? node.getMetadata().getCreationTimestamp()
-                        : taint.getTimeAdded()))
-        .min(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
-  }
-
-  private static Instant time(@Nullable String text) {
-    return text == null ? Instant.EPOCH : Times.parse(text).orElse(Instant.EPOCH);
+        teardown(node).withTimes(NodeTimestamps.of(node)));
   }
 
   private static NodeTeardown teardown(Node node) {
@@ -147,7 +111,9 @@ public final class NodeViews {
             ScaleDownGuards.read(annotations),
             PendingHealthChecksAnnotation.read(annotations.get(Keys.UNVERIFIED)),
             DisruptionAnnotation.read(annotations),
-            annotations.containsKey(DisruptionAnnotation.DO_NOT_REPAIR));
+            annotations.containsKey(DisruptionAnnotation.DO_NOT_REPAIR),
+            "true".equalsIgnoreCase(annotations.get(QUARANTINED)),
+            annotations.containsKey(Keys.UNCORDON_AFTER_QUARANTINE));
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 

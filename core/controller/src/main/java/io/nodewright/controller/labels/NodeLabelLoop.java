@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.LabelPatches;
+import io.nodewright.api.node.NodePatches;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.node.TaintPatches;
 import io.nodewright.api.pod.OperatorPodViews;
 import io.nodewright.controller.cache.Caches;
@@ -16,6 +18,7 @@ import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.shared.CordonDecision;
 import io.nodewright.engine.internal.shared.PendingTaint;
 import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.labels.OperatorFallback;
@@ -36,7 +39,8 @@ import org.slf4j.LoggerFactory;
 /// Corrects, in the background, the node labels that all NodeWrights share. Rollouts normally set
 /// them. This loop covers a deleted or disabled NodeWright, a deselected node and an edited label.
 /// It also stops fallback replicas (extra operator pods run during a drain) that are no longer
-/// needed, and removes the taints of NodeWrights that went without their finalizer.
+/// needed, removes the taints of NodeWrights that went without their finalizer, and ends the
+/// cordons that deleted NodeWrights have left for a quarantine.
 public final class NodeLabelLoop {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLabelLoop.class);
 
@@ -93,7 +97,7 @@ public final class NodeLabelLoop {
     } catch (KubernetesClientException e) {
       LOG.atWarn()
           .addKeyValue("error", e.getMessage())
-          .log("failed to list the operator's pods; retrying");
+          .log("failed to read a Node or the operator's pods; retrying");
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("labeling nodes failed with an internal error; retrying");
       internalErrors.accept(e);
@@ -115,6 +119,7 @@ public final class NodeLabelLoop {
       List<Taint> orphaned = PendingTaint.orphaned(node, snapshot.nodeWrights().keySet());
       succeeded &=
           orphaned.isEmpty() || send(node.name(), TaintPatches.removePending(node, orphaned));
+      succeeded &= !dueForRelease(node) || releaseLeftCordon(node);
     }
     if (snapshot.nodes().values().stream().anyMatch(OperatorFallback::isOn)) {
       succeeded &= stopFallbacks();
@@ -139,6 +144,22 @@ public final class NodeLabelLoop {
     return Optional.ofNullable(snapshot.nodes().get(name))
         .filter(_ -> !snapshot.busyNodes().containsKey(name))
         .flatMap(node -> NodeLabels.summary(snapshot, node, Map.of(), scheduler.instant()));
+  }
+
+  private static boolean dueForRelease(NodeView node) {
+    return node.marks().uncordonOwed()
+        && CordonDecision.ofLeftCordon(node) == CordonDecision.RELEASE;
+  }
+
+  /// Decides again on the live Node, because the cached resourceVersion misses the heartbeats.
+  private boolean releaseLeftCordon(NodeView cached) {
+    return caches
+        .nodes()
+        .refresh(api, Ref.node(cached.name()), cached.uid())
+        .map(new NodeViews()::of)
+        .filter(NodeLabelLoop::dueForRelease)
+        .map(live -> send(live.name(), NodePatches.releaseLeftCordon(live)))
+        .orElse(true);
   }
 
   private boolean stopFallbacks() {

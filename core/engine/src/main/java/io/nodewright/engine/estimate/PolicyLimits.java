@@ -1,5 +1,6 @@
 package io.nodewright.engine.estimate;
 
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
@@ -44,7 +45,7 @@ final class PolicyLimits {
         spec().maxUnavailable() instanceof Budget.Unset
             ? 0
             : capacity.unavailable().stream()
-                .filter(node -> !node.record(nodeWright).cordons())
+                .filter(node -> !NodeCordon.of(node, nodeWright).held())
                 .filter(node -> !policy.status().slots().containsKey(node.name()))
                 .count();
   }

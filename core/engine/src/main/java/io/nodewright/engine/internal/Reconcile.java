@@ -156,6 +156,7 @@ public final class Reconcile {
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
     nodeActions.addAll(RuntimeTaintPlanner.newNodes(context, verdicts));
     nodeActions.addAll(cleanup.outOfScope(scope.outside()));
+    verdicts.addAll(cleanup.waits());
   }
 
   private void planConfigMaps(ConfigDelivery configDelivery) {

@@ -2,6 +2,7 @@ package io.nodewright.engine.labels;
 
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.gate.RuntimeTaint;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -116,7 +117,7 @@ public final class NodeLabels {
       NodeWrightView nodeWright, NodeView node, Map<String, Status> changing) {
     if (nodeWright.disabled()) {
       // A disabled NodeWright counts only if it was stopped midway and left the node cordoned.
-      return node.record(nodeWright.name()).cordons()
+      return NodeCordon.of(node, nodeWright.name()).held()
           ? Optional.of(Status.BLOCKED)
           : Optional.empty();
     }

@@ -1,6 +1,7 @@
 package io.nodewright.engine.labels;
 
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
@@ -40,7 +41,7 @@ public final class OperatorFallback {
   /// Whether stopping this node's fallback could leave the operator with no running replica.
   public static boolean needed(FleetSnapshot snapshot, NodeView node, List<Replica> replicas) {
     boolean workAhead =
-        node.records().values().stream().anyMatch(NodeRecord::cordons)
+        NodeCordon.heldByAny(node)
             || NodeLabels.status(snapshot, node, Map.of())
                 .filter(each -> each != Status.COMPLETE)
                 .isPresent();

@@ -14,13 +14,29 @@ import java.util.SortedMap;
 /// @param unverified the annotation `unverified`: the health checks and soak time that the node has
 ///   yet to pass, keyed by MaintenancePolicy name
 /// @param doNotRepair whether the node has the annotation `karpenter.sh/do-not-repair`
+/// @param quarantined whether NVSentinel relies on the cordon
+/// @param uncordonOwed whether a deleted NodeWright has left its cordon until the quarantine ends
 public record NodeMarks(
     List<String> cordonClaims,
     boolean ownTaint,
     ScaleDown scaleDown,
     ParsedAnnotation<SortedMap<String, HealthVerification>> unverified,
     ParsedAnnotation<DisruptionRecord> disruption,
-    boolean doNotRepair) {
+    boolean doNotRepair,
+    boolean quarantined,
+    boolean uncordonOwed) {
+
+  /// The value for a node that has no quarantine.
+  public NodeMarks(
+      List<String> cordonClaims,
+      boolean ownTaint,
+      ScaleDown scaleDown,
+      ParsedAnnotation<SortedMap<String, HealthVerification>> unverified,
+      ParsedAnnotation<DisruptionRecord> disruption,
+      boolean doNotRepair) {
+    this(cordonClaims, ownTaint, scaleDown, unverified, disruption, doNotRepair, false, false);
+  }
+
   /// The value for a node without a [DisruptionRecord].
   public NodeMarks(
       List<String> cordonClaims,

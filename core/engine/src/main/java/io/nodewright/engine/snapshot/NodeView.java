@@ -219,11 +219,13 @@ public record NodeView(
     return found == null ? NodeRecord.NONE : found;
   }
 
-  /// Whether both views have the same UID, the same cordon owners, and the same annotations and
-  /// labels for this NodeWright. Other changes, such as heartbeats, are ignored.
+  /// Whether both views have the same UID, the same cordon owners and holds, and the same
+  /// annotations and labels for this NodeWright. Other changes, such as heartbeats, are ignored.
   public boolean unchangedSince(NodeView other, String nodeWright) {
     return uid.equals(other.uid)
         && cordon(nodeWright).equals(other.cordon(nodeWright))
+        && marks.quarantined() == other.marks.quarantined()
+        && ignored == other.ignored
         && record(nodeWright).equals(other.record(nodeWright))
         && disruption().equals(other.disruption());
   }

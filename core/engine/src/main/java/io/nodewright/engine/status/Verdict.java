@@ -242,7 +242,17 @@ public record Verdict(
     START_REFUSED("StartRefused", Severity.BLOCKED, Category.STAGE, WaitStartScope.ROLLOUT),
     /// Another controller keeps suspending the Job. Exclude the operator's namespace from that
     /// batch queue.
-    JOB_SUSPENDED("JobSuspended", Severity.BLOCKED, Category.STAGE);
+    JOB_SUSPENDED("JobSuspended", Severity.BLOCKED, Category.STAGE),
+    /// NVSentinel has quarantined a node that the NodeWright has cordoned. Wait for the repair, or
+    /// ignore the node to free its place in the budget.
+    QUARANTINED("Quarantined", Severity.HELD, Category.NODE),
+    /// A node that has failed or is held stays cordoned, although it is no longer selected. Select
+    /// it again, or check its host and uncordon it.
+    DESELECTED("Deselected", Severity.HELD, Category.NODE),
+    /// With `pauseAt` or `onFailure`, the node got an untolerated taint after its change began, so
+    /// it does not pass. Find out whether the change caused the taint, then undo the change or
+    /// ignore the node.
+    TAINTED_AFTER_CHANGE("TaintedAfterChange", Severity.BLOCKED, Category.NODE);
 
     private final String word;
     private final Severity severity;

@@ -28,7 +28,7 @@ enum DisruptionCost {
     if (pods.stream().anyMatch(pod -> blocks(pod, spec.drain(), workloads))) {
       return BLOCKED;
     }
-    if (node.node().unschedulable() || !node.node().ready()) {
+    if (node.cordon().inEffect() || !node.node().ready()) {
       return UNAVAILABLE;
     }
     return pods.isEmpty() ? EMPTY : EVICTIONS;

@@ -95,8 +95,8 @@ public record Holds(List<Held> all, Instant until) {
     // That hold releases the node, and quotes its own published cause.
     String cause =
         held.cause()
-            + (node.record().cordons()
-                    && node.node().unschedulable()
+            + (node.cordon().held()
+                    && node.cordon().inEffect()
                     && held.reason() != Reason.START_REFUSED
                 ? STAYS_CORDONED
                 : "");

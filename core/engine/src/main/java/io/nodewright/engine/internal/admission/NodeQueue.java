@@ -5,6 +5,7 @@ import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.shared.Activity;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.NodePicker;
 import io.nodewright.engine.rollout.RolloutNode;
@@ -220,7 +221,7 @@ public final class NodeQueue implements NodePicker {
   private boolean waitsCordoned(int position) {
     NodeContext node = scope.nodes().value(position);
     NodeView view = node.node();
-    return view.unschedulable()
+    return NodeCordon.of(view, scope.context().name()).inEffect()
         && view.ready()
         && cost(position) != DisruptionCost.PROTECTED
         && node.drain().heldBy().isEmpty()

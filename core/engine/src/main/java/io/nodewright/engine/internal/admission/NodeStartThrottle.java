@@ -67,7 +67,7 @@ public final class NodeStartThrottle {
 
   private static boolean limited(NodeContext node, NodeAdmission admission) {
     if ((node.complete() && node.record().managed().present())
-        || node.record().cordons()
+        || node.cordon().held()
         || node.unfinishedJob()
         || !(node.taintStep() instanceof TaintStep.Leave)) {
       return false;

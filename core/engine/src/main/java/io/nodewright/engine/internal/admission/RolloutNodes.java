@@ -37,7 +37,7 @@ public final class RolloutNodes {
 
   /// Whether the node has no cordon or Job from this NodeWright, and is neither done nor failed.
   public static boolean idle(NodeContext node) {
-    return !node.record().cordons() && !node.unfinishedJob() && outcome(node) == Outcome.NONE;
+    return !node.cordon().held() && !node.unfinishedJob() && outcome(node) == Outcome.NONE;
   }
 
   /// How the node counts against the budget. An ignored node does not count, so that users can free
@@ -50,8 +50,7 @@ public final class RolloutNodes {
 
   private static Disruption.Cordon cordon(NodeContext node) {
     // Work under someone else's cordon gets its own once that one is lifted.
-    if (node.record().cordons()
-        || (DisruptiveWork.needsCordon(node) && DisruptiveWork.begun(node))) {
+    if (node.cordon().held() || (DisruptiveWork.needsCordon(node) && DisruptiveWork.begun(node))) {
       return Disruption.Cordon.HELD;
     }
     if (!node.member() || !node.drain().needed()) {
@@ -67,7 +66,7 @@ public final class RolloutNodes {
         .map(view -> new NodeContext(context, view))
         .filter(
             node ->
-                node.record().cordons()
+                node.cordon().held()
                     || work(node) == Work.JOB
                     || (node.logged() && node.health().holdsBatch()))
         .map(NodeContext::name)

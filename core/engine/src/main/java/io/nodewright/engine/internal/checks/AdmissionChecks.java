@@ -15,6 +15,7 @@ import io.nodewright.engine.internal.control.NodeAttempts;
 import io.nodewright.engine.internal.control.OnFailureCheck;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
+import io.nodewright.engine.internal.facts.LateTaints;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeWrightHolds;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -26,6 +27,7 @@ import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
 import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
@@ -161,6 +163,16 @@ public final class AdmissionChecks {
   private static Admission taintsTolerated(NodeContext node) {
     if (node.untolerated().isEmpty()) {
       return Admission.OPEN;
+    }
+    List<Taint> late = node.logged() ? LateTaints.of(node.context(), node.node()) : List.of();
+    if (!late.isEmpty()) {
+      return new Held(
+          Effect.BLOCK,
+          Reason.TAINTED_AFTER_CHANGE,
+          "the node got the taint %s after its change began, and does not pass until that taint goes"
+              .formatted(late.getFirst().shown()),
+          "if the change caused the taint, run kubectl nodewright rollout undo %s; otherwise wait, or run %s"
+              .formatted(node.context().name(), Remedies.ignore(Remedies.ANY_NODE)));
     }
     boolean onlyNotReady =
         node.context().tolerance().untolerated(node.untolerated(), true).isEmpty();

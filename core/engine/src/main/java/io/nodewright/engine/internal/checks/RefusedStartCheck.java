@@ -67,12 +67,12 @@ final class RefusedStartCheck implements AdmissionCheck {
 
   @Override
   public Admission check(NodeContext node) {
-    if (!node.record().cordons()) {
+    if (!node.cordon().held()) {
       return DisruptiveWork.upcoming(node) && !DisruptiveWork.begun(node) && !node.unfinishedJob()
           ? held
           : Admission.OPEN;
     }
-    if (!RefusedStarts.untouched(node)
+    if (!RefusedStarts.hostUnchanged(node)
         || (DisruptiveWork.begun(node) && !RefusedStarts.recorded(node))) {
       return Admission.OPEN;
     }

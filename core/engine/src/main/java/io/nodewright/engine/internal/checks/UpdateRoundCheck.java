@@ -69,7 +69,7 @@ final class UpdateRoundCheck implements AdmissionCheck {
       return LATER;
     }
     boolean idle =
-        !node.record().cordons() && Rechecks.allInstalled(node) && !PolicyExemption.candidate(node);
+        !node.cordon().held() && Rechecks.allInstalled(node) && !PolicyExemption.candidate(node);
     return idle && rounds.leading() != Work.NONE && waits(node) ? nextRound : Admission.OPEN;
   }
 

@@ -94,7 +94,7 @@ public final class ApprovalCheck implements AdmissionCheck {
         .filter(node -> !passes(node) && mayStart(node, earlier))
         .sorted(
             Comparator.comparing((NodeContext node) -> !(node.member() && node.busy()))
-                .thenComparing(node -> !node.record().cordons())
+                .thenComparing(node -> !node.cordon().held())
                 .thenComparing(node -> !awaited.contains(node.name()))
                 .thenComparing(node -> !RolloutNodes.of(node).disruption().holdsSlot()))
         .limit(places)

@@ -31,8 +31,7 @@ public final class AttemptLogLimit implements AdmissionCheck {
   public AttemptLogLimit(Scope scope) {
     int draining =
         scope.nodes().values().stream()
-            .filter(
-                node -> node.record().cordons() && !node.ignored() && NodeAttempts.awaitsLog(node))
+            .filter(node -> node.cordon().held() && !node.ignored() && NodeAttempts.awaitsLog(node))
             .mapToInt(AttemptLogLimit::chars)
             .sum();
     full = draining + chars(scope.context().revision().attempts().entries()) >= MAX_CHARS_TO_CORDON;
@@ -40,7 +39,7 @@ public final class AttemptLogLimit implements AdmissionCheck {
 
   @Override
   public Admission check(NodeContext node) {
-    return full && !node.settled() && !node.record().cordons() && NodeAttempts.awaitsLog(node)
+    return full && !node.settled() && !node.cordon().held() && NodeAttempts.awaitsLog(node)
         ? FULL
         : Admission.OPEN;
   }

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.LateTaints;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -98,11 +99,11 @@ public final class AttemptLogUpdate {
 
   private void keepIfOpen(NodeContext node) {
     boolean working =
-        working(node) || mayStart.contains(node.name()) || (node.busy() && !node.settled());
-    if (node.ignored() || (!working && !node.health().pending() && looksHealthy(node))) {
+        hasWorkInFlight(node) || mayStart.contains(node.name()) || (node.busy() && !node.settled());
+    if (node.ignored() || (!working && !node.health().pending() && showsNoHarm(node))) {
       healthy.put(AbsentAttempts.healthyKey(node.node().uid()), "");
     }
-    if (!node.ignored() && (working || node.health().holdsBatch() || failing(node))) {
+    if (!node.ignored() && (working || node.health().holdsBatch() || failedOrWithinGrace(node))) {
       put(node);
     }
   }
@@ -116,7 +117,7 @@ public final class AttemptLogUpdate {
             && scope.nodes().values().stream()
                     .filter(
                         node ->
-                            node.record().cordons()
+                            node.cordon().held()
                                 && !node.logged()
                                 && mayStart.contains(node.name())
                                 && !waiting.contains(node.name()))
@@ -147,28 +148,31 @@ public final class AttemptLogUpdate {
         || NodeAttempts.joinsProvenRevision(node)) {
       return false;
     }
-    return (NodeAttempts.run(node).running() && (working(node) || failing(node)))
+    return (NodeAttempts.run(node).running()
+            && (hasWorkInFlight(node) || failedOrWithinGrace(node)))
         || node.health().pending()
-        || (NodeAttempts.down(node) && NodeAttempts.watched(node));
+        || ((NodeAttempts.down(node) || !LateTaints.ofConditions(node).isEmpty())
+            && NodeAttempts.watched(node));
   }
 
-  private static boolean working(NodeContext node) {
+  private static boolean hasWorkInFlight(NodeContext node) {
     return !node.settled()
         && (node.unfinishedJob() || node.anyOpenJob() || DisruptiveWork.begun(node));
   }
 
-  private static boolean failing(NodeContext node) {
+  private static boolean failedOrWithinGrace(NodeContext node) {
     return !NodeFailure.of(node).isEmpty() || (!node.settled() && NodeAttempts.run(node).failing());
   }
 
-  private static boolean looksHealthy(NodeContext node) {
-    return !unhealthy(node)
-        && !failing(node)
+  private static boolean showsNoHarm(NodeContext node) {
+    return !showsSymptom(node)
+        && !failedOrWithinGrace(node)
         && node.entries().values().stream().noneMatch(each -> each.state() == StageState.ERRORING);
   }
 
-  private static boolean unhealthy(NodeContext node) {
+  private static boolean showsSymptom(NodeContext node) {
     return NodeHealth.awaitsReady(node.context(), node.node())
+        || !LateTaints.ofConditions(node).isEmpty()
         || node.node().verifications().values().stream()
             .anyMatch(each -> !each.failure().isEmpty());
   }
@@ -179,12 +183,12 @@ public final class AttemptLogUpdate {
             ? stored.lists(node.node().uid(), State.UNHEALTHY_BEFORE)
             : context.restoring() || !NodeAttempts.run(node).startedStage();
     State state = State.BEGUN;
-    if (sinceBefore && unhealthy(node)) {
+    if (sinceBefore && showsSymptom(node)) {
       state = State.UNHEALTHY_BEFORE;
     } else if (NodeAttempts.of(node).failed()) {
       state = State.FAILED;
     } else if (NodeAttempts.leftHealthy(node)
-        || (NodeSignals.beingRemoved(node.node()) && looksHealthy(node))) {
+        || (NodeSignals.beingRemoved(node.node()) && showsNoHarm(node))) {
       state = State.REMOVED;
     }
     entries.put(node.node().uid(), new Entry(node.name(), state));

@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.internal.control.NodeAttempt.State;
 import io.nodewright.engine.internal.facts.CurrentRevision;
+import io.nodewright.engine.internal.facts.LateTaints;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.PolicyExemption;
@@ -82,6 +83,11 @@ public final class NodeAttempts {
             .filter(each -> each.getValue().failing())
             .findFirst()
             .map(each -> NodeFailure.failedCheck(node, each.getKey(), each.getValue()))
+            .or(
+                () ->
+                    LateTaints.ofConditions(node).stream()
+                        .findFirst()
+                        .map(taint -> NodeFailure.tainted(node, taint).cause()))
             .orElse("");
   }
 

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.LateTaints;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.RetriedJob;
@@ -12,6 +13,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.PullFailure;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.maintenance.HealthVerification;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Texts;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,8 +39,8 @@ public record NodeFailure(
   public enum Kind {
     /// The retries or the `healthTimeout` have run out, so batches count the node as failed.
     FINAL,
-    /// An image pull or a health check keeps failing, and no retry limit or timeout will end it
-    /// soon.
+    /// An image pull or a health check keeps failing, or a condition taint stays, and no retry
+    /// limit or timeout will end it soon.
     PERSISTENT,
     /// The node has failed before, and is running the stage again.
     RETRYING,
@@ -60,6 +62,9 @@ public record NodeFailure(
     boolean policyDecides = node.stagesEnded() && node.health().pending();
     if (node.logged() && !leaving && !policyDecides && NodeAttempts.down(node)) {
       failures.add(unreachable(node));
+    }
+    if (node.logged() && node.node().ready()) {
+      LateTaints.ofConditions(node).forEach(taint -> failures.add(tainted(node, taint)));
     }
     for (JobFacts job : node.ownJobs()) {
       job.packages().forEach(ref -> ofJob(node, job, ref).ifPresent(failures::add));
@@ -127,6 +132,22 @@ public record NodeFailure(
         "node %s was deleted after its host changed, before it had proved healthy".formatted(node),
         Instant.EPOCH,
         Instant.EPOCH);
+  }
+
+  /// A network plugin's taint can last through a whole reboot, so the grace period starts again
+  /// with the end of each stage.
+  static NodeFailure tainted(NodeContext node, Taint taint) {
+    Instant added = node.node().times().taintedSince().getOrDefault(taint.key(), Instant.EPOCH);
+    Instant since = Collections.max(List.of(added, NodeAttempts.equivalentRun(node).updated()));
+    boolean interrupted =
+        node.jobs().stream().anyMatch(job -> !job.processed() && job.key().stage().isInterrupt());
+    return new NodeFailure(
+        node.name(),
+        Kind.PERSISTENT,
+        "",
+        "node %s got the taint %s after its host changed".formatted(node.name(), taint.shown()),
+        since,
+        interrupted ? Instant.MAX : since.plus(NodeHealth.FAILING_GRACE));
   }
 
   /// Only a kubelet enforces a stage's timeout, so the operator has to time a node that is down.

@@ -204,12 +204,12 @@ public final class OnFailureCheck implements AdmissionCheck {
 
   @Override
   public Admission check(NodeContext node) {
-    return result instanceof Held && (begun(node) || NodeAttempts.joinsProvenRevision(node))
+    return result instanceof Held && (mayFinish(node) || NodeAttempts.joinsProvenRevision(node))
         ? new Admission.Open(nextDue)
         : result;
   }
 
-  private static boolean begun(NodeContext node) {
+  private static boolean mayFinish(NodeContext node) {
     NodeRun last = node.rollout().history().last();
     return node.stagesEnded()
         || node.unfinishedJob()

@@ -57,7 +57,7 @@ public final class DeletionReadiness {
         && !uninstallWork()
         && (!context.allows(Activity.GIVE_UP)
             || nodes.values().stream()
-                .noneMatch(node -> node.record().cordons() && node.health().keepsCordon()));
+                .noneMatch(node -> node.cordon().held() && node.health().keepsCordon()));
   }
 
   private boolean uninstallWork() {

@@ -40,26 +40,26 @@ public final class DisruptiveWork {
   /// even before the drain.
   public static boolean begun(NodeContext node) {
     return keptOutOfService(node)
-        && (node.rollout().disrupting()
+        && (node.cordon().startRecorded()
             || node.ownJobs().stream().anyMatch(job -> disrupts(node, job)));
   }
 
   /// A cordon that someone lifts without ignoring the node comes back, so the work keeps its claim.
   private static boolean keptOutOfService(NodeContext node) {
-    return node.node().unschedulable()
-        || (needsCordon(node) && !node.ignored() && !node.rollout().drain().cordon().takenBack());
+    return node.cordon().inEffect()
+        || (needsCordon(node) && !node.ignored() && !node.cordon().takenBack());
   }
 
   /// Whether the NodeWright holds a cordon, or has begun its work under someone else's.
   public static boolean needsCordon(NodeContext node) {
-    return node.record().cordons() || (node.rollout().disrupting() && node.member());
+    return node.cordon().held() || (node.cordon().startRecorded() && node.member());
   }
 
   /// Whether a later NodeWright keeps the node's slot until this one has run there. The node must
   /// then not wait for other nodes, which may need that slot.
   public static boolean awaitedHere(NodeContext node) {
     ReconcileContext context = node.context();
-    return node.node().unschedulable()
+    return node.cordon().inEffect()
         && usesPolicyBudget(node)
         && context.snapshot().nodeWrights().values().stream()
             .filter(other -> context.view().precedes(other) && !other.paused() && !other.disabled())

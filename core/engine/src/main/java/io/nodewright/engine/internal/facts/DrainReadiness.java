@@ -55,7 +55,7 @@ public final class DrainReadiness {
 
   /// A routine reboot may wait weeks for its window, so the node's other packages go first.
   private boolean yieldsToLiveWork(List<PackageSpec> waiting) {
-    return !node.record().cordons()
+    return !node.cordon().held()
         && waiting.stream().allMatch(spec -> RoutineRepairs.awaitsDrain(node, spec))
         && node.packages().values().stream()
             .filter(spec -> !waiting.contains(spec))

@@ -70,7 +70,7 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
           node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).outcome();
       return answer == InspectionOutcome.DRAIN
           || answer == InspectionOutcome.INTERRUPT
-          || (answer != InspectionOutcome.LIVE && node.record().cordons());
+          || (answer != InspectionOutcome.LIVE && node.cordon().held());
     }
     return before() == InspectionOutcome.DRAIN || before() == InspectionOutcome.INTERRUPT;
   }
@@ -126,7 +126,7 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
   /// `interrupt` stays valid after a spec edit, because asking again could miss changes that are
   /// already on disk.
   private InspectionOutcome before() {
-    if ((configured() || node.rollout().disrupting())
+    if ((configured() || node.cordon().startRecorded())
         && node.inspections(spec).interruptRequired()) {
       return InspectionOutcome.INTERRUPT;
     }

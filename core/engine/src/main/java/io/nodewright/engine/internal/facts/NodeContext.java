@@ -6,6 +6,7 @@ import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.internal.shared.Activity;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobFate;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -123,6 +124,10 @@ public final class NodeContext {
 
   public String name() {
     return node.name();
+  }
+
+  public NodeCordon cordon() {
+    return NodeCordon.of(node, context.name());
   }
 
   public NodeRecord record() {

@@ -51,13 +51,17 @@ public record NodeFacts(
         unfinished,
         view.taints().isEmpty()
             ? List.of()
-            : context
-                .tolerance()
-                .untolerated(
-                    view.taints(),
-                    node.member() && (unfinished || workBegun(context, packages.entries()))),
+            : blockingTaints(
+                node, node.member() && (unfinished || anyStageOpen(context, packages.entries()))),
         nameTaken(node, packages),
         context.taintRules().step(view));
+  }
+
+  private static List<Taint> blockingTaints(NodeContext node, boolean mayBeRebooting) {
+    List<Taint> passed = LateTaints.passedByRollback(node.context(), node.node());
+    return node.context().tolerance().untolerated(node.node().taints(), mayBeRebooting).stream()
+        .filter(taint -> !passed.contains(taint))
+        .toList();
   }
 
   private static List<JobFacts> own(List<JobFacts> jobs, String nodeWright) {
@@ -84,7 +88,7 @@ public record NodeFacts(
 
   /// Whether any version of a package is in progress or erroring. A batch member with such work
   /// tolerates the not-ready and unreachable taints, which its own reboot may cause.
-  private static boolean workBegun(
+  private static boolean anyStageOpen(
       ReconcileContext context, SortedMap<PackageRef, PackageRecord> entries) {
     for (PackageRecord entry : entries.values()) {
       if (context.packages().containsKey(entry.ref().name())

@@ -71,7 +71,12 @@ public final class NodeHealth {
     inherited
         .values()
         .removeIf(each -> !context.guarded() || !each.soaking().contains(context.name()));
-    boolean held = soaking || (onTrial && (!inherited.isEmpty() || awaitsReady(context, node)));
+    boolean held =
+        soaking
+            || (onTrial
+                && (!inherited.isEmpty()
+                    || awaitsReady(context, node)
+                    || !LateTaints.of(context, node).isEmpty()));
     return new NodeHealth(awaited, inherited, held && !deleting && !node.ignored(), deleting);
   }
 

@@ -30,7 +30,7 @@ final class OperatorPods {
   }
 
   private static boolean leaves(NodeContext node, PodView pod) {
-    if (node.rollout().disrupting() || !waitEnds(node).isAfter(node.context().now())) {
+    if (node.cordon().startRecorded() || !waitEnds(node).isAfter(node.context().now())) {
       return false;
     }
     return pod.terminating()

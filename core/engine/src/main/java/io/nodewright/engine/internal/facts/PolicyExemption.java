@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.gate.RuntimeTaint;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.maintenance.ControlPlane;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.EngineSettings;
@@ -43,7 +44,10 @@ public final class PolicyExemption {
   public static boolean drainedInService(NodeContext node) {
     return node.rollout().drain().serving()
         || node.node().records().values().stream()
-            .anyMatch(each -> each.cordons() && each.rollout().value().drain().serving());
+            .anyMatch(
+                each ->
+                    new NodeCordon(node.node(), each).held()
+                        && each.rollout().value().drain().serving());
   }
 
   /// Whether the node is known to run no workloads.

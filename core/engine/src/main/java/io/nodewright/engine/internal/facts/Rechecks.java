@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -47,8 +48,7 @@ public final class Rechecks {
 
   private static boolean idle(NodeContext node) {
     return !node.context().view().deleting()
-        && node.node().records().values().stream()
-            .noneMatch(each -> each.cordons() || each.rollout().value().disrupting())
+        && !NodeCordon.neededByAny(node.node())
         && (node.settled() || allInstalled(node));
   }
 

@@ -19,7 +19,7 @@ public final class RefusedStarts {
   }
 
   /// Whether the node can return to service as it was before the NodeWright's cordon.
-  public static boolean untouched(NodeContext node) {
+  public static boolean hostUnchanged(NodeContext node) {
     return node.rollout().drain().cordon().untouched()
         && !podRan(node)
         && !node.health().unhealthy();

@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.UpdateReport;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -61,7 +62,7 @@ public final class RoutineRepairs {
         && !stored.repairs().exhausted()
         && need.foundLate()
         && need.mandatory() instanceof Interrupt.None
-        && !node.record().cordons()
+        && !node.cordon().held()
         && !DisruptiveWork.begun(node)
         && !node.context().view().deleting()
         && !node.context().uninstalls(spec);
@@ -70,7 +71,7 @@ public final class RoutineRepairs {
   /// The NodeWright that has passed the node's waiting repair, and cordoned the node.
   public static Optional<String> overtakenBy(NodeContext node) {
     return node.context().snapshot().nodeWrights().values().stream()
-        .filter(other -> node.node().record(other.name()).cordons())
+        .filter(other -> NodeCordon.of(node.node(), other.name()).held())
         .filter(other -> !other.precedes(node.context().view()) && onlyDue(node))
         .map(NodeWrightView::name)
         .findFirst();

@@ -68,7 +68,7 @@ public final class UpdateRounds {
     // An earlier round would have nothing to install on a node that is being drained for the next.
     round =
         due.stream()
-            .filter(node -> node.record().cordons() && work(node) == Work.DRAINED_UPDATES)
+            .filter(node -> node.cordon().held() && work(node) == Work.DRAINED_UPDATES)
             .filter(_ -> leading.compareTo(Work.DRAINED_UPDATES) <= 0)
             .map(this::roundOf)
             .reduce(round, (one, other) -> other.isAfter(one) ? other : one);

@@ -159,12 +159,12 @@ public final class MaintenanceCheck implements AdmissionCheck {
     // An ignored node can keep its cordon annotation after losing both its cordon and its slot. So
     // trust the annotation only if the node is unschedulable or still has its slots.
     boolean cordoned =
-        node.record().cordons()
-            && (view.unschedulable()
+        node.cordon().held()
+            && (node.cordon().inEffect()
                 || ledgers.stream()
                     .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
     // Work that has begun may finish, unless a person has taken the node back since.
-    if (begun(node)) {
+    if (begunOrSlotWorking(node)) {
       return Admission.OPEN;
     }
     Admission result = open;
@@ -194,8 +194,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
   }
 
   /// Whether disruptive work has begun since the node was last cordoned.
-  static boolean begun(NodeContext node) {
-    return DisruptiveWork.begun(node) || (node.node().unschedulable() && slotRecordsStart(node));
+  static boolean begunOrSlotWorking(NodeContext node) {
+    return DisruptiveWork.begun(node) || (node.cordon().inEffect() && slotRecordsStart(node));
   }
 
   /// Whether the node's slot is `WORKING`. Earlier versions of the operator recorded the start of
@@ -222,7 +222,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private boolean wantsSlot(NodeContext node, Holds holds) {
     boolean onlyHeldHere = holds.all().stream().allMatch(check(node)::equals);
     return onlyHeldHere
-        && (!node.record().cordons() || !holds.isOpen())
+        && (!node.cordon().held() || !holds.isOpen())
         && DisruptiveWork.governed(node, node);
   }
 }

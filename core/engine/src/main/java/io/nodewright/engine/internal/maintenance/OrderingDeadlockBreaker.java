@@ -21,19 +21,19 @@ public final class OrderingDeadlockBreaker {
   /// Whether work on the node may continue without waiting for the earlier NodeWright. This applies
   /// to work that has begun, and to work that may fix a failed health check.
   public static boolean passes(NodeContext node) {
-    boolean begun =
+    boolean needsItsSlot =
         node.health().unhealthy()
-            || (DisruptiveWork.usesPolicyBudget(node) && MaintenanceCheck.begun(node));
+            || (DisruptiveWork.usesPolicyBudget(node) && MaintenanceCheck.begunOrSlotWorking(node));
     boolean urgent =
         DisruptiveWork.begun(node)
             || (node.context().restoring() && !node.settled() && !node.entries().isEmpty());
-    return (begun && earlierFinishedHere(node)) || (urgent && onlyApprovalsRemain(node));
+    return (needsItsSlot && earlierFinishedHere(node)) || (urgent && onlyApprovalsRemain(node));
   }
 
   /// Whether to uncordon the node, freeing its slot, while it waits for the earlier NodeWright.
   public static boolean releases(NodeContext node) {
-    return node.record().cordons()
-        && !MaintenanceCheck.begun(node)
+    return node.cordon().held()
+        && !MaintenanceCheck.begunOrSlotWorking(node)
         && ((DisruptiveWork.usesPolicyBudget(node) && earlierFinishedHere(node))
             || onlyApprovalsRemain(node));
   }

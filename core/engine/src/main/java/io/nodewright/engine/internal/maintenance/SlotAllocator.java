@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.HealthVerification;
@@ -184,7 +185,7 @@ public final class SlotAllocator {
     for (NodeView node : ledger.claimed()) {
       MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();
       boolean draining =
-          node.record(slot.nodeWright()).cordons()
+          NodeCordon.of(node, slot.nodeWright()).held()
               && snapshot.nodeWrights().containsKey(slot.nodeWright());
       if (!draining && !granted.contains(node.name())) {
         ledger.put(node, SlotLifecycle.revoke(slot, now));

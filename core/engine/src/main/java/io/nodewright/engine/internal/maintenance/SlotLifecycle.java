@@ -169,8 +169,7 @@ final class SlotLifecycle {
   private Optional<NodeContext> user(NodeView node) {
     return node.records().keySet().stream()
         .flatMap(name -> on(node, name).stream())
-        .filter(
-            each -> (each.record().cordons() || DisruptiveWork.begun(each)) && !awaitsChecks(each))
+        .filter(each -> (each.cordon().held() || DisruptiveWork.begun(each)) && !awaitsChecks(each))
         .findFirst();
   }
 
@@ -194,7 +193,7 @@ final class SlotLifecycle {
     String name = user.context().name();
     boolean active =
         stored.phase() == Phase.CLAIMED
-            || (stored.phase() == Phase.WORKING && user.node().unschedulable());
+            || (stored.phase() == Phase.WORKING && user.cordon().inEffect());
     MaintenanceSlot slot =
         active && stored.nodeWright().equals(name) ? stored : claim(name, stored.disrupted(), now);
     return DisruptiveWork.begun(user) ? enter(slot, Phase.WORKING) : slot;
@@ -234,7 +233,7 @@ final class SlotLifecycle {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()
             .flatMap(name -> on(node, name).stream())
-            .noneMatch(each -> each.record().cordons() && !each.allows(Activity.WAIVE));
+            .noneMatch(each -> each.cordon().held() && !each.allows(Activity.WAIVE));
   }
 
   private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase) {

@@ -78,7 +78,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         || !DisruptiveWork.governed(
             node, scope.representatives().value(scope.nodes().place(node.name())))
         || node.health().unhealthy()
-        || MaintenanceCheck.begun(node)) {
+        || MaintenanceCheck.begunOrSlotWorking(node)) {
       return Admission.OPEN;
     }
     return PolicyExemption.policies(node).stream()
@@ -94,7 +94,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
   /// need the halted node's slot.
   private static boolean releases(NodeContext node) {
     ReconcileContext context = node.context();
-    return node.record().cordons()
+    return node.cordon().held()
         && failures(context).stream()
             .anyMatch(
                 each ->

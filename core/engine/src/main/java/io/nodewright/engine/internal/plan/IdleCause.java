@@ -93,8 +93,7 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
         }
       }
     }
-    return node.node().uid()
-        + Objects.hash(node.record().cordons(), node.record().stateText(), ended);
+    return node.node().uid() + Objects.hash(node.cordon().held(), node.record().stateText(), ended);
   }
 
   Verdict cause() {

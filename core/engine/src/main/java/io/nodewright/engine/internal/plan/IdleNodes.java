@@ -44,7 +44,8 @@ public final class IdleNodes {
           Reason.REFUSED,
           Reason.JOB_BACK_OFF,
           Reason.JOB_SUSPENDED,
-          Reason.CORDON_LIFTED);
+          Reason.CORDON_LIFTED,
+          Reason.TAINTED_AFTER_CHANGE);
 
   private final ReconcileContext context;
   private final SortedMap<String, String> timers = new TreeMap<>();
@@ -86,7 +87,7 @@ public final class IdleNodes {
   /// @param delivering whether a `configMap` edit is about to be written to its ConfigMap
   public Optional<Verdict> observe(
       NodeContext node, NodeAdmission admission, NodePlan plan, boolean delivering) {
-    if (node.member() || !node.rollout().retries().isEmpty()) {
+    if (node.member() || node.logged() || !node.rollout().retries().isEmpty()) {
       plan.verdicts().stream()
           .filter(wait -> REJECTIONS.contains(wait.reason()))
           .findFirst()
@@ -168,7 +169,7 @@ public final class IdleNodes {
                 && admission.holds().all().stream()
                     .limit(1)
                     .noneMatch(held -> held.has(Admission.HoldOption.QUEUE)))
-            || node.record().cordons();
+            || node.cordon().held();
     return begun && (!node.settled() || (node.logged() && node.health().holdsBatch()));
   }
 

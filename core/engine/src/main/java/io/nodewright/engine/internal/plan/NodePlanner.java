@@ -3,26 +3,18 @@ package io.nodewright.engine.internal.plan;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.StageJob;
-import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.NodeAdmission;
-import io.nodewright.engine.internal.admission.RolloutNodes;
-import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.PolicyExemption;
-import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.facts.RejectedRequests;
 import io.nodewright.engine.internal.facts.RoutineRepairs;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
-import io.nodewright.engine.internal.plan.drain.CordonHandover;
-import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
+import io.nodewright.engine.internal.plan.drain.CordonPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.drain.PendingTaintPlanner;
-import io.nodewright.engine.internal.plan.drain.Recordon;
 import io.nodewright.engine.internal.plan.drain.RefusedStartPlanner;
-import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
-import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionExpiry;
 import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
 import io.nodewright.engine.internal.plan.inspection.InterruptWaiver;
@@ -225,22 +217,10 @@ public final class NodePlanner {
     if (resetting()) {
       return;
     }
-    boolean over =
-        settled
-            || RolloutNodes.releasedByDeletion(node)
-            || admission.holds().has(Admission.HoldOption.RELEASE_CORDON);
-    // No stage has run under the cordon of a refused start, so it has nothing to check.
-    if (!over || (node.health().keepsCordon() && !RefusedStarts.recorded(node))) {
-      Recordon.run(node, work, open && node.drain().needed());
-    } else if (node.allows(Activity.UNCORDON) && !(settled && CordonHandover.waits(node, work))) {
-      Uncordon.run(node, work);
-    }
+    new CordonPlanner(node, work).selected(admission.holds(), settled);
     if (settled) {
       RebootReset.forgetReboot(node, work);
     }
-    ScaleDownProtection.run(node, work);
-    boolean working = DisruptiveWork.begun(node) || (node.drain().needed() && open);
-    DisruptionUpdate.run(node, work, over ? node.health().keepsCordon() : working);
     RuntimeTaintPlanner.run(node, work);
     PendingTaintPlanner.run(node, work, admission.holds());
   }
@@ -255,7 +235,7 @@ public final class NodePlanner {
         work.report(blocking.leftoverPod(""));
       }
     }
-    if (progress.complete() && !node.record().cordons()) {
+    if (progress.complete() && !node.cordon().held()) {
       work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
     } else if (progress.complete() && (work.releasesCordon() || node.busy())) {
       work.report(
@@ -277,6 +257,7 @@ public final class NodePlanner {
     }
     if (!progress.settled()
         || node.taintPostponed()
+        || admission.holds().has(Reason.TAINTED_AFTER_CHANGE)
         || (work.holdsCordon()
             && !node.health().keepsCordon()
             && work.cordon().offered().equals(Instant.EPOCH))) {
@@ -311,7 +292,7 @@ public final class NodePlanner {
   /// Whether to watch the node's pods. The watch stays open between stages, because reopening it
   /// costs a list request and a TLS handshake.
   private boolean podsWanted() {
-    return node.drain().needed() || (node.record().cordons() && !node.settled());
+    return node.drain().needed() || (node.cordon().held() && !node.settled());
   }
 
   private boolean unremarkable() {
@@ -335,8 +316,8 @@ public final class NodePlanner {
     }
     return node.drain().needed()
         && (admission.running()
-            || node.node().unschedulable()
-            || node.record().cordons()
+            || node.cordon().inEffect()
+            || node.cordon().held()
             || !node.drain().heldBy().isEmpty());
   }
 

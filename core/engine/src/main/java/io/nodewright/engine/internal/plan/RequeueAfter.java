@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.job.NotReadyWait;
 import io.nodewright.engine.internal.plan.job.StuckPods;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -39,7 +40,7 @@ public final class RequeueAfter {
       }
     }
     for (NodeView node : scope.outside()) {
-      if (node.record(context.name()).cordons()) {
+      if (NodeCordon.of(node, context.name()).held()) {
         next.orAt(ContestedCordon.of(new NodeContext(context, node)).retryAt());
       }
       if (!context.snapshot().jobsOn(node.name()).isEmpty()) {

@@ -166,7 +166,8 @@ final class ConditionReport {
     SortedSet<String> ignored = new TreeSet<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
-      if (each.holds().has(Reason.TAINTED) && !each.plan().complete()) {
+      if ((each.holds().has(Reason.TAINTED) || each.holds().has(Reason.TAINTED_AFTER_CHANGE))
+          && !each.plan().complete()) {
         tainted.add(node.name());
       }
       if (each.holds().has(Reason.IGNORED)) {

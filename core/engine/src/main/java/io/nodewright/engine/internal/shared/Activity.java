@@ -15,7 +15,10 @@ public enum Activity {
   RECHECK,
   /// Taint a node that has yet to be drained.
   TAINT,
-  /// Put back a cordon that someone else has lifted.
+  /// Keep that taint for the first ten minutes of the hold.
+  KEEP_TAINT,
+  /// Put back a cordon that someone else has lifted. While paused or disabled, this needs a stage
+  /// to have begun under it.
   RECORDON,
   /// Return a node to service.
   UNCORDON,
@@ -32,9 +35,10 @@ public enum Activity {
 
   private static final Set<Activity> NOTHING = EnumSet.noneOf(Activity.class);
   private static final Set<Activity> QUEUE = EnumSet.of(START);
-  private static final Set<Activity> DISRUPTION = EnumSet.of(START, TAINT);
-  private static final Set<Activity> CHANGES = EnumSet.of(START, PREFLIGHT, TAINT);
-  private static final Set<Activity> JOBS = EnumSet.of(START, PREFLIGHT, RECHECK, TAINT);
+  private static final Set<Activity> DISRUPTION = EnumSet.of(START, TAINT, KEEP_TAINT);
+  private static final Set<Activity> CHANGES = EnumSet.of(START, PREFLIGHT, TAINT, KEEP_TAINT);
+  private static final Set<Activity> JOBS =
+      EnumSet.of(START, PREFLIGHT, RECHECK, TAINT, KEEP_TAINT);
 
   public boolean forbiddenBy(Reason reason) {
     return forbidden(reason).contains(this);
@@ -48,7 +52,9 @@ public enum Activity {
       case SPEC_UNUSABLE -> jobsAnd(WAIVE, DELIVER);
       case STATE_UNREADABLE -> jobsAnd(WAIVE, UNCORDON);
       case IGNORED -> jobsAnd(RECORDON, UNCORDON);
+      case QUARANTINED, CORDON_HANDOVER -> EnumSet.of(UNCORDON);
       case TAINTED,
+          TAINTED_AFTER_CHANGE,
           NAME_TAKEN,
           REFUSED,
           REBOOTED,
@@ -64,11 +70,12 @@ public enum Activity {
       // An inspection changes nothing, so it needs no batch and no MaintenancePolicy's slot.
       case PREFLIGHT_FAILED,
           MAINTENANCE_WINDOW,
-          MAINTENANCE_HEALTH,
           MAINTENANCE_POLICY_INVALID,
-          MAINTENANCE_POLICY_UNREADABLE,
-          OTHER_NODE_UNHEALTHY ->
+          MAINTENANCE_POLICY_UNREADABLE ->
           DISRUPTION;
+      // Health checks often fail for a few minutes after each batch, which must not cost two writes
+      // to every node.
+      case MAINTENANCE_HEALTH, OTHER_NODE_UNHEALTHY -> EnumSet.of(START, TAINT);
       // The rollout goes on, and the node waits for its turn.
       case WAITS_FOR_BATCH,
           WAITS_FOR_PODS_TO_BE_SEEN,
@@ -117,7 +124,7 @@ public enum Activity {
           NODE_NOT_READY,
           OVERDUE,
           CORDON_LIFTED,
-          CORDON_HANDOVER,
+          DESELECTED,
           JOB_SUSPENDED,
           JOB_BACK_OFF ->
           NOTHING;

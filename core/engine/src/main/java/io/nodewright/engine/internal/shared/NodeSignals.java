@@ -19,7 +19,19 @@ public final class NodeSignals {
 
   private static final Set<String> UNREACHABLE = Set.of("node.kubernetes.io/unreachable");
 
+  /// The taints that Kubernetes derives from a Node's conditions, apart from `Ready`.
+  private static final Set<String> CONDITIONS =
+      Set.of(
+          "node.kubernetes.io/network-unavailable",
+          "node.kubernetes.io/memory-pressure",
+          "node.kubernetes.io/disk-pressure",
+          "node.kubernetes.io/pid-pressure");
+
   private NodeSignals() {}
+
+  public static boolean isConditionTaint(String key) {
+    return CONDITIONS.contains(key);
+  }
 
   /// Whether a scale-down, a preemption or a deletion has begun.
   public static boolean beingRemoved(NodeView node) {

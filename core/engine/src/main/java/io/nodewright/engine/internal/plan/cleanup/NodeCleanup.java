@@ -9,12 +9,9 @@ import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
-import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
+import io.nodewright.engine.internal.plan.drain.CordonPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainRecordUpdate;
 import io.nodewright.engine.internal.plan.drain.PendingTaintPlanner;
-import io.nodewright.engine.internal.plan.drain.Recordon;
-import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
-import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
 import io.nodewright.engine.internal.plan.job.JobResumption;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
@@ -47,6 +44,9 @@ import java.util.TreeSet;
 /// Cleans up nodes that were deleted or deselected, or whose NodeWright is being deleted.
 public final class NodeCleanup {
 
+  private static final Set<Reason> KEPT = Set.of(Reason.DESELECTED, Reason.QUARANTINED);
+
+  private final List<Verdict> waits = new ArrayList<>();
   private final ReconcileContext context;
 
   private final SortedMap<String, List<JobFacts>> jobsOfMissingNodes;
@@ -68,6 +68,11 @@ public final class NodeCleanup {
       }
     }
     return all;
+  }
+
+  /// Why the nodes that [#outOfScope] has planned stay cordoned.
+  public List<Verdict> waits() {
+    return waits;
   }
 
   /// Deletes the Jobs of a deleted node, whatever their state.
@@ -109,12 +114,12 @@ public final class NodeCleanup {
       deleteUnresumableJobs(node, work);
       JobResultRecorder.run(node, work, false);
     }
+    new CordonPlanner(node, work).deselected();
+    work.verdicts().stream().filter(wait -> KEPT.contains(wait.reason())).forEach(waits::add);
     if (node.unfinishedJob()) {
-      Recordon.run(node, work, false);
       PendingTaintPlanner.set(node, work, false);
-      DisruptionUpdate.run(node, work, DisruptiveWork.begun(node));
     } else {
-      release(node, work, false);
+      removeMarks(node, work, false);
     }
     return actions(node, work);
   }
@@ -145,7 +150,8 @@ public final class NodeCleanup {
         .filter(job -> job.unfinished() && !job.deleting())
         .forEach(job -> work.first(new Action.DeleteJob(job, "its NodeWright is being deleted")));
     if (!node.unfinishedJob()) {
-      release(node, work, true);
+      new CordonPlanner(node, work).deleted();
+      removeMarks(node, work, true);
     }
     return node.busy() ? Optional.empty() : actions(node, work);
   }
@@ -159,7 +165,7 @@ public final class NodeCleanup {
   /// Whether [#releaseNode] has nothing left to remove.
   public boolean released(NodeContext node) {
     return !node.unfinishedJob()
-        && !node.record().cordons()
+        && !node.cordon().held()
         && !node.node().disruption().involves(context.name())
         && !taintAbandoned(node.node())
         && !PendingTaint.isOn(node.node(), context.name())
@@ -189,16 +195,7 @@ public final class NodeCleanup {
             each -> !each.deleting() || Predecessors.mayUninstall(each, node.record(each.name())));
   }
 
-  private void release(NodeContext node, NodePlanBuilder work, boolean permanently) {
-    // Keep a deselected node cordoned while it waits for a health check: a hardware failure may
-    // have removed the label that selected it.
-    if (permanently || !node.health().keepsCordon()) {
-      Uncordon.run(node, work);
-    } else {
-      Recordon.run(node, work, false);
-    }
-    ScaleDownProtection.run(node, work);
-    DisruptionUpdate.run(node, work, !permanently && node.health().keepsCordon());
+  private void removeMarks(NodeContext node, NodePlanBuilder work, boolean permanently) {
     if (taintAbandoned(node.node())) {
       RuntimeTaintPlanner.remove(node, work, List.of(context.taintRules().configured()));
     }
@@ -210,7 +207,7 @@ public final class NodeCleanup {
     if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
       work.put(
           HistoryUpdate.released(work.rollout(), node)
-              .withDisrupting(false)
+              .withDisrupting(work.holdsCordon() && DisruptiveWork.begun(node))
               .withDrain(DrainRecordUpdate.finished(work))
               .withRetries(ByName.empty())
               .withInspections(node.inspections().released()));

@@ -21,16 +21,16 @@ import java.util.Optional;
 
 /// Keeps a finished node cordoned for a few seconds if the next NodeWright needs a drain, so that
 /// the node takes no pods only to evict them. That NodeWright still passes all its own checks.
-public final class CordonHandover {
+final class CordonHandover {
   private static final Duration TO_JOIN_BATCH = Duration.ofSeconds(10);
   private static final Duration TO_JOIN_CORDON = Duration.ofSeconds(30);
 
   private CordonHandover() {}
 
   /// Whether a node that is due for release waits.
-  public static boolean waits(NodeContext node, NodePlanBuilder work) {
+  static boolean waits(NodeContext node, NodePlanBuilder work) {
     NodeView view = node.node();
-    if (!view.unschedulable()
+    if (!node.cordon().inEffect()
         || node.context().view().deleting()
         || !(CordonRelease.of(view.cordon(node.context().name()))
             instanceof CordonRelease.Uncordon)) {

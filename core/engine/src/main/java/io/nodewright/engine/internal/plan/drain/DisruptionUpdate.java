@@ -20,7 +20,7 @@ import java.util.TreeMap;
 
 /// Tells other controllers that a node is down: sets the labels of `whileDisrupted`, and keeps node
 /// repair from replacing it during a reboot.
-public final class DisruptionUpdate {
+final class DisruptionUpdate {
   /// Unlike the other labels, this one leaves a failed node, which then needs its repair.
   private static final String NO_REMEDIATION = "remediation.medik8s.io/exclude-from-remediation";
 
@@ -34,10 +34,10 @@ public final class DisruptionUpdate {
     this.name = node.context().name();
   }
 
-  /// Call after the cordon edits, so that one patch has both.
+  /// Updates the labels and the repair annotation.
   ///
   /// @param inUse whether the NodeWright needs the node, which decides under someone else's cordon
-  public static void run(NodeContext node, NodePlanBuilder work, boolean inUse) {
+  static void run(NodeContext node, NodePlanBuilder work, boolean inUse) {
     if (!work.staysUnschedulable() && !node.node().marks().disruption().present()) {
       return;
     }
@@ -67,8 +67,7 @@ public final class DisruptionUpdate {
       holders.add(name);
     }
     // Whoever lifted the cordon may have removed labels too. The new record brings them back.
-    if (!node.node().unschedulable()
-        && !node.node().labels().keySet().containsAll(labels.keySet())) {
+    if (!node.cordon().inEffect() && !node.node().labels().keySet().containsAll(labels.keySet())) {
       since = node.context().now().truncatedTo(ChronoUnit.SECONDS);
     }
     String exclusion = wanted.labels().get(NO_REMEDIATION);
@@ -85,6 +84,7 @@ public final class DisruptionUpdate {
   private boolean needsRepair() {
     return FailedStages.anyFailed(node, work.entries())
         || node.health().timedOut()
+        || node.node().marks().quarantined()
         || (NodeSignals.unreachable(node.node())
             && node.jobs().stream()
                 .noneMatch(job -> job.active() && job.key().stage().isInterrupt()));

@@ -79,7 +79,7 @@ public final class DrainPlanner {
 
   /// A cordon that someone has lifted is left to [Recordon].
   private void cordon(CordonStep step) {
-    if (node.record().cordons() || step.holds()) {
+    if (node.cordon().held() || step.holds()) {
       return;
     }
     work.edit(new NodeEdit.Cordon());
@@ -149,7 +149,7 @@ public final class DrainPlanner {
     boolean operatorStays = !node.drain().operatorPods().isEmpty();
     // Keep the drain's start time while the operator's pod remains. Removing the time would restart
     // the wait for that pod.
-    if (operatorStays && !node.rollout().disrupting()) {
+    if (operatorStays && !node.cordon().startRecorded()) {
       removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
     } else {
       end(operatorStays ? "; the operator's own pod stays" : "");
@@ -173,7 +173,7 @@ public final class DrainPlanner {
 
   /// Emits one event if the drain runs under a cordon that someone else set.
   private void emitForeign() {
-    if (!node.record().cordons()) {
+    if (!node.cordon().held()) {
       work.emitOnChange(
           "foreign cordon", "", EventType.EXTERNAL_CORDON, DrainTexts.foreign(context.name()));
     }

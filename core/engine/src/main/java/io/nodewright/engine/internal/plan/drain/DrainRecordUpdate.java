@@ -60,8 +60,8 @@ public final class DrainRecordUpdate {
     if (!work.holdsCordon()) {
       return cordon.released();
     }
-    if (!node.record().cordons()) {
-      return cordon.withUntouched(!node.unfinishedJob() && !node.rollout().disrupting());
+    if (!node.cordon().held()) {
+      return cordon.withUntouched(!node.unfinishedJob() && !node.cordon().startRecorded());
     }
     return cordon.withUntouched(cordon.untouched() && !RefusedStarts.podRan(node));
   }
@@ -94,7 +94,7 @@ public final class DrainRecordUpdate {
     }
     boolean disturbed =
         begun || work.holdsCordon() || (node.drain().needed() && admission.holds().isOpen());
-    if (stored && (disturbed || node.node().unschedulable())) {
+    if (stored && (disturbed || node.cordon().inEffect())) {
       return true;
     }
     if (PolicyExemption.candidate(node)) {

@@ -30,19 +30,18 @@ public final class PendingTaintPlanner {
         view.spec().rollout().taintPendingNodes()
             && !view.deleting()
             && !node.context().snapshot().pods().forecast()
-            && !node.record().cordons()
+            && !node.cordon().held()
             && !work.staysUnschedulable()
             && DisruptiveWork.upcoming(node)
             && holds.all().stream().allMatch(held -> allows(held.reason(), node, work)));
   }
 
-  /// Health checks often fail for a few minutes after each batch, which must not cost two writes to
-  /// every node.
   private static boolean allows(Reason hold, NodeContext node, NodePlanBuilder work) {
-    if (hold != Reason.OTHER_NODE_UNHEALTHY && hold != Reason.MAINTENANCE_HEALTH) {
-      return !Activity.TAINT.forbiddenBy(hold);
+    if (!Activity.TAINT.forbiddenBy(hold)) {
+      return true;
     }
-    if (!PendingTaint.isOn(node.node(), node.context().name())) {
+    if (Activity.KEEP_TAINT.forbiddenBy(hold)
+        || !PendingTaint.isOn(node.node(), node.context().name())) {
       return false;
     }
     Instant now = node.context().now();

@@ -8,7 +8,6 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
-import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
@@ -18,23 +17,23 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /// Puts the NodeWright's cordon back if someone else has lifted it early.
-public final class Recordon {
+final class Recordon {
 
   private Recordon() {}
 
-  /// Call for a node that is not due for release.
+  /// Carries out `RESTORE`.
   ///
   /// @param admitted whether the node may be cordoned and drained now
-  public static void run(NodeContext node, NodePlanBuilder work, boolean admitted) {
-    if (!DisruptiveWork.needsCordon(node) || work.has(NodeEdit.Cordon.class)) {
+  static void restoreIfLifted(NodeContext node, NodePlanBuilder work, boolean admitted) {
+    if (work.has(NodeEdit.Cordon.class)) {
       return;
     }
-    if (!node.allows(Activity.RECORDON) || work.cordon().takenBack()) {
-      takenBack(node, work, admitted);
+    if (work.cordon().takenBack()) {
+      acceptIfLifted(node, work, admitted);
       return;
     }
     ContestedCordon contest = ContestedCordon.of(node);
-    if (node.node().unschedulable()) {
+    if (node.cordon().inEffect()) {
       if (contest.unproven()) {
         report(node, work, contest.provenAt());
       }
@@ -53,10 +52,13 @@ public final class Recordon {
     }
   }
 
-  /// Other nodes may have taken its place in the budget, so it is cordoned again only when
-  /// admitted.
-  private static void takenBack(NodeContext node, NodePlanBuilder work, boolean admitted) {
-    boolean schedulable = !node.node().unschedulable();
+  /// Carries out `KEEP`. Other nodes may have taken its place in the budget, so it is cordoned
+  /// again only when admitted.
+  static void acceptIfLifted(NodeContext node, NodePlanBuilder work, boolean admitted) {
+    if (!DisruptiveWork.needsCordon(node) || work.has(NodeEdit.Cordon.class)) {
+      return;
+    }
+    boolean schedulable = !node.cordon().inEffect();
     work.put(work.cordon().withTakenBack(schedulable && !admitted));
     if (schedulable && admitted) {
       work.edit(new NodeEdit.Cordon());

@@ -39,7 +39,7 @@ public final class RefusedStartPlanner {
       node.ownJobs().stream()
           .filter(job -> job.unfinished() && work.relevant(job))
           .forEach(job -> work.first(new Action.DeleteJob(job, "its pod is refused")));
-      if (RefusedStarts.untouched(node) && !node.unfinishedJob()) {
+      if (RefusedStarts.hostUnchanged(node) && !node.unfinishedJob()) {
         restoreRecords(work);
       }
     } else if (!work.cordon().refusal().isEmpty()) {
@@ -81,7 +81,7 @@ public final class RefusedStartPlanner {
 
   /// A deletion or a rollback must end without a person's help, so it keeps trying.
   private static boolean mayGiveUp(NodeContext node) {
-    return RefusedStarts.untouched(node)
+    return RefusedStarts.hostUnchanged(node)
         && node.allows(Activity.GIVE_UP)
         && node.allows(Activity.UNCORDON)
         && !node.context().view().deleting()

@@ -6,11 +6,11 @@ import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 
 /// Protects a node from autoscalers while any NodeWright holds it cordoned: a drained node looks
 /// unused, and would be the first to be removed.
-public final class ScaleDownProtection {
+final class ScaleDownProtection {
   private ScaleDownProtection() {}
 
-  /// Adds or removes the protection. Call after the cordon edits, so that one patch has both.
-  public static void run(NodeContext node, NodePlanBuilder work) {
+  /// Adds or removes the protection.
+  static void run(NodeContext node, NodePlanBuilder work) {
     boolean guarded = node.node().marks().scaleDown().ours();
     if (work.holdsCordon() && !work.cordon().takenBack()) {
       if (!guarded && !node.ignored()) {

@@ -43,7 +43,7 @@ public final class InspectionExpiry {
   /// @return whether the cordon must wait for new results
   public static boolean beforeCordon(NodeContext node, NodePlanBuilder work) {
     if ((node.inspections().isEmpty() && !node.rollout().drain().makesRoom())
-        || node.record().cordons()
+        || node.cordon().held()
         || node.unfinishedJob()
         || !node.drain().needed()
         || !(node.drain().step() instanceof QuietStep.Cordons)) {

@@ -22,7 +22,7 @@ public final class RebootDeferral {
 
   /// Call after the other rules about inspections.
   public static void run(NodeContext node, NodePlanBuilder work, Holds holds) {
-    if (node.inspections().isEmpty() || node.record().cordons() || DisruptiveWork.begun(node)) {
+    if (node.inspections().isEmpty() || node.cordon().held() || DisruptiveWork.begun(node)) {
       return;
     }
     for (PackageSpec spec : node.packages().values()) {

@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.plan.node;
 
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.LateTaints;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.maintenance.LiveChecks;
@@ -158,7 +159,10 @@ public final class HealthCheckPlanner {
 
   /// Reports the worst health check result as the wait reason of a node whose stages have ended.
   public static void report(NodeContext node, NodePlanBuilder work) {
-    if (node.logged() && node.health().holdsBatch() && !node.health().pending()) {
+    if (node.logged()
+        && node.health().holdsBatch()
+        && !node.health().pending()
+        && LateTaints.of(node.context(), node.node()).isEmpty()) {
       reportSoak(node, work);
     }
     node.health().awaited().entrySet().stream()
@@ -193,7 +197,7 @@ public final class HealthCheckPlanner {
   private static void report(
       NodeContext node, NodePlanBuilder work, String policy, HealthVerification verification) {
     String cordon =
-        work.holdsCordon() && node.node().unschedulable() ? "; the node stays cordoned" : "";
+        work.holdsCordon() && node.cordon().inEffect() ? "; the node stays cordoned" : "";
     if (!verification.failing()) {
       work.report(
           "",

@@ -33,7 +33,7 @@ public final class NodeStatuses {
       boolean complete) {
     boolean anyEntry = anyEntry(node, entries);
     Holds holds = admission.holds();
-    boolean draining = node.drain().needed() && (holds.isOpen() || node.record().cordons());
+    boolean draining = node.drain().needed() && (holds.isOpen() || node.cordon().held());
     return NodeStatusRuleBuilder.builder()
         .unreadable(holds.has(Reason.STATE_UNREADABLE))
         .paused(holds.has(Reason.PAUSED))

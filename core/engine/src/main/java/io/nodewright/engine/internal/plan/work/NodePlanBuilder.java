@@ -207,12 +207,12 @@ public final class NodePlanBuilder {
 
   /// Whether the NodeWright holds a cordon after this reconcile.
   public boolean holdsCordon() {
-    return node.record().cordons() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
+    return node.cordon().held() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
   }
 
   /// Whether the node is unschedulable or becomes so, unless this reconcile releases it.
   public boolean staysUnschedulable() {
-    return (node.node().unschedulable() || otherEdits.contains(new NodeEdit.Cordon()))
+    return (node.cordon().inEffect() || otherEdits.contains(new NodeEdit.Cordon()))
         && !releasesCordon();
   }
 
