@@ -54,7 +54,7 @@ public record CordonPlanner(NodeContext node, NodePlanBuilder work) {
     DisruptionUpdate.run(
         node,
         work,
-        ended || calledOff ? node.health().keepsCordon() : DisruptiveWork.begun(node) || admitted);
+        (ended || calledOff) ? node.health().keepsCordon() : DisruptiveWork.begun(node) || admitted);
   }
 
   /// Plans for a node that no longer matches the selector.
