@@ -17,12 +17,13 @@ public final class PolicyDefaults {
 
   private PolicyDefaults() {}
 
-  /// The defaults that the policy lacks, in a fixed order.
+  /// The defaults that the policy lacks, in a fixed order. Compartments that server-side apply
+  /// manages get none; readers assume the same values.
   public static List<Addition> missing(JsonNode policy) {
     PolicyDefaults defaults = new PolicyDefaults();
     JsonNode spec = policy.path("spec");
     JsonNode compartments = spec.path("compartments");
-    if (compartments.isArray()) {
+    if (compartments.isArray() && !compartmentsAreApplied(policy)) {
       for (int i = 0; i < compartments.size(); i++) {
         defaults.strategy(
             compartments.get(i).path("strategy"), "/spec/compartments/" + i + "/strategy");
@@ -30,6 +31,16 @@ public final class PolicyDefaults {
     }
     defaults.strategy(spec.path("default").path("strategy"), "/spec/default/strategy");
     return List.copyOf(defaults.found);
+  }
+
+  // The list is atomic, so Argo CD would report any addition to it as drift. It cannot become a map
+  // list: nobody would own the stored entries, and an apply that drops one would leave it in place.
+  private static boolean compartmentsAreApplied(JsonNode policy) {
+    return policy
+        .at("/metadata/managedFields")
+        .valueStream()
+        .filter(entry -> entry.path("operation").stringValue("").equals("Apply"))
+        .anyMatch(entry -> entry.at("/fieldsV1/f:spec").has("f:compartments"));
   }
 
   private void strategy(JsonNode strategy, String path) {

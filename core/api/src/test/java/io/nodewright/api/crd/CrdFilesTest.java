@@ -57,6 +57,23 @@ class CrdFilesTest {
     }
   }
 
+  /// Argo CD compares an atomic list as a whole, so it would report such a default as drift.
+  @ParameterizedTest
+  @MethodSource("names")
+  void noAtomicListInASpecHasADefault(String name) {
+    assertNoDefaultInAtomicList(
+        new YAMLMapper()
+            .readTree(CrdGenerator.files().get(name))
+            .requiredAt("/spec/versions/0/schema/openAPIV3Schema/properties/spec"));
+  }
+
+  private static void assertNoDefaultInAtomicList(JsonNode schema) {
+    if (!schema.path("x-kubernetes-list-type").asString("").equals("map")) {
+      assertEquals(List.of(), schema.path("items").findParents("default"));
+    }
+    schema.forEach(CrdFilesTest::assertNoDefaultInAtomicList);
+  }
+
   private static void assertNoRequiredDefault(JsonNode schema) {
     schema
         .path("required")
