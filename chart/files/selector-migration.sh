@@ -21,4 +21,11 @@ if [ "$same" = yes ] && [ -n "$service" ]; then
   echo "$deployment already has the current selector: nothing to do"
   exit 0
 fi
+# These apply a hook together with the Deployment, so they would not create that again.
+creator=$(managers job/@JOB@ containers)
+case $creator in kubectl* | kustomize-controller)
+  echo "$creator applied this Job, so $deployment is kept. If its selector cannot be updated, delete it and apply again."
+  exit 0
+  ;;
+esac
 kubectl delete deployment "$deployment" --namespace @NAMESPACE@ --wait --timeout=100s

@@ -1,3 +1,4 @@
+{{- if include "nodewright.seesCluster" . }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,3 +11,4 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation
 data:
   purpose: Records that this release was installed successfully. Without it, the uninstall hooks delete nothing.
+{{- end }}

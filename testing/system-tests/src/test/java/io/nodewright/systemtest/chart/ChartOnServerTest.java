@@ -45,8 +45,6 @@ class ChartOnServerTest {
   void install() throws IOException {
     sandbox.createNamespace("nodewright");
     assertEquals("", apply(false).err());
-    // A hook Job's pod template is immutable, so delete the Jobs before reapplying the chart.
-    assertEquals(0, kubectl("delete", "jobs", "--all", "-n", "nodewright").status());
   }
 
   @AfterAll
@@ -135,7 +133,7 @@ class ChartOnServerTest {
   })
   @Tag("slow")
   void anyReleaseNameYieldsValidObjects(String release) throws IOException {
-    Helm.Result rendered = helm.template(release, "nodewright", List.of());
+    Helm.Result rendered = render(release);
     assertEquals(0, rendered.status(), rendered.err());
     Path file = Files.writeString(folder.resolve("named.yaml"), rendered.out());
 
@@ -165,8 +163,15 @@ class ChartOnServerTest {
     assertTrue(output.contains("Forbidden") && output.contains("Timed out"), output);
   }
 
+  /// Renders against the cluster, which includes the uninstall hooks.
+  private Helm.Result render(String release, String... arguments) throws IOException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--dry-run=server", "--kubeconfig=" + sandbox.kubeconfig()));
+    return helm.template(release, "nodewright", all);
+  }
+
   private Helm.Result apply(boolean dry, String... arguments) throws IOException {
-    Helm.Result rendered = helm.template("nodewright", "nodewright", List.of(arguments));
+    Helm.Result rendered = render("nodewright", arguments);
     assertEquals(0, rendered.status(), rendered.err());
     Path file = Files.writeString(folder.resolve("chart.yaml"), rendered.out());
     List<String> command =

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,7 +67,13 @@ class ChartTest {
     for (JsonNode each :
         helm.objects(release, "ns", argument.isEmpty() ? List.of() : List.of(argument))) {
       String kind = each.path("kind").asString();
-      names.add(kind + " " + each.path("metadata").path("name").asString());
+      names.add(
+          kind
+              + " "
+              + each.path("metadata")
+                  .path("name")
+                  .asString()
+                  .replaceFirst("-[0-9a-f]{8}$", "-HASH"));
       if (!kind.startsWith("Cluster")
           && !kind.endsWith("WebhookConfiguration")
           && !kind.startsWith("ValidatingAdmissionPolicy")
@@ -81,12 +88,7 @@ class ChartTest {
     return Stream.of(
             "ClusterRole %s-manager-role",
             "ClusterRole %s-metrics-reader",
-            "ClusterRole %s-skyhook-cleanup",
-            "ClusterRole %s-webhook-cleanup",
             "ClusterRoleBinding %s-manager-rolebinding",
-            "ClusterRoleBinding %s-skyhook-cleanup",
-            "ClusterRoleBinding %s-webhook-cleanup",
-            "ConfigMap %s-release-ready",
             "DaemonSet %s-fallback",
             "CustomResourceDefinition deploymentpolicies.nodewright.nvidia.com",
             "CustomResourceDefinition maintenancepolicies.nodewright.nvidia.com",
@@ -94,9 +96,7 @@ class ChartTest {
             "CustomResourceDefinition deploymentpolicies.skyhook.nvidia.com",
             "CustomResourceDefinition skyhooks.skyhook.nvidia.com",
             "Deployment %s-controller-manager",
-            "Job %s-selector-migration",
-            "Job %s-skyhook-cleanup",
-            "Job %s-webhook-cleanup",
+            "Job %s-selector-migration-HASH",
             "LimitRange %s-default-limits",
             "MutatingWebhookConfiguration %s-mutating-webhook",
             "NetworkPolicy %s-controller-manager-allow-all",
@@ -104,24 +104,44 @@ class ChartTest {
             "Role %s-leader-election-role",
             "Role %s-manager-role",
             "Role %s-selector-migration",
-            "Role %s-skyhook-cleanup",
-            "Role %s-webhook-cleanup",
             "RoleBinding %s-leader-election-rolebinding",
             "RoleBinding %s-manager-namespaced-rolebinding",
             "RoleBinding %s-selector-migration",
-            "RoleBinding %s-skyhook-cleanup",
-            "RoleBinding %s-webhook-cleanup",
             "Service %s-controller-manager-metrics-service",
             "Service %s-webhook-service",
             "ServiceAccount %s-controller-manager",
             "ServiceAccount %s-selector-migration",
-            "ServiceAccount %s-skyhook-cleanup",
-            "ServiceAccount %s-webhook-cleanup",
             "ValidatingAdmissionPolicy %s-reject-copies",
             "ValidatingAdmissionPolicyBinding %s-reject-copies",
             "ValidatingWebhookConfiguration %s-validating-webhook")
         .map(each -> each.formatted(fullname))
         .sorted();
+  }
+
+  /// Argo CD would run them at any deletion of its Application, and kubectl at once.
+  @Test
+  void aRenderingWithoutAClusterHasNoUninstallHooks() {
+    assertFalse(byDefault.toString().contains("pre-delete"));
+  }
+
+  /// A Job's pod template is immutable, so an apply could not update it.
+  @Test
+  void aChangedHookJobGetsAnotherName() throws IOException {
+    List<String> names = found("Job", "/metadata/name");
+    assertNotEquals(names, found("Job", "/metadata/name", "--set=webhook.removalTag=1"));
+    assertEquals(names, found("Job", "/metadata/name", "--set=controllerManager.replicas=3"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "helm.sh~1resource-policy, keep",
+    "argocd.argoproj.io~1sync-options, 'Prune=false,Delete=false'",
+    "kustomize.toolkit.fluxcd.io~1prune, disabled"
+  })
+  void everyToolIsToldToKeepTheCrds(String annotation, String value) throws IOException {
+    assertEquals(
+        Collections.nCopies(5, value),
+        found("CustomResourceDefinition", "/metadata/annotations/" + annotation));
   }
 
   /// Each case has a chart value, an object kind, a JSON pointer and the value expected there. An
@@ -243,7 +263,7 @@ class ChartTest {
             "Job",
             "/spec/template/spec/containers/0/image",
             "docker.io/alpine/kubectl:1"),
-        at("cleanup.jobTimeoutSeconds=7", "Job", "/spec/activeDeadlineSeconds", "7"),
+        at("selectorMigration.jobTimeoutSeconds=7", "Job", "/spec/activeDeadlineSeconds", "7"),
         at(
             "metrics.serviceMonitor.enabled=true",
             "ServiceMonitor",

@@ -34,6 +34,10 @@ final class Helm {
 
   record Result(int status, String out, String err) {}
 
+  Path program() {
+    return program;
+  }
+
   Result run(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
