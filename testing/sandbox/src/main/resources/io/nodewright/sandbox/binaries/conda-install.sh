@@ -10,6 +10,7 @@ set -euo pipefail
 # Package, version, build and SHA-256 on linux-64.
 PINS='
 actionlint 1.7.12 h8bc977c_0 1fff5ee0d83045ef90104ca83f52b4c44feb4ab2036fc7903fe9733f50721209
+argocd-cli 3.4.3 ha770c72_0 168a21319ac98dd1275f133484d08936e771acf57e2de4f2eea80fae611d4fe4
 cosign 3.0.4 ha1ccbab_0 047e710de2ebe65c847d811f9f9d8cc39fec1ecca160ef2d38522bd5e825793b
 etcd 3.4.16 ha8f183a_0 0ecaf7feef2caa0eb0d9f7fb5054c40a54d269167020ec870f8697617361e8a4
 go 1.26.3 h1a1113d_0 79ca91d63d14f0eb151a6e3e199b880e277e8485083f7001321b6c3178f877da
@@ -30,6 +31,7 @@ kubernetes-server 1.34.3 h6950dcc_0 631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1
 maven 3.9.11 ha770c72_0 69129d0f8a9941fd2df1558a6eef624b9109d8198a6b0ec15152bc4ede7e17f7
 openjdk 25.0.2 h1602c4f_26 703aa71462f1b7b8804e1ba6f2663073c47808c693e8a912eb0ce3191ebe90fb
 prometheus 2.34.0 ha8f183a_0 8fa3d0b91d722c2e98ce9f74f497f9e5a7134f60cd9454766a84bd887b948954
+redis-server 8.8.0 h9a70dda_0 5b3e688329464e616cb933e24486ddb267390a742d37a4a72be98ddf586f51a7
 shellcheck 0.11.0 ha770c72_1 09335c4ce927c3c47ffbe4f13c18b21cc0bf7b661dba8f7caba699f9e9f26bf3
 '
 
@@ -49,9 +51,9 @@ read -r package version build sha256 <<<"$pin"
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/nodewright/conda
 prefix=$cache/$package-$version
 
-# Only the JDK needs shared libraries. Maven's dependencies would add a second JDK.
+# Only the JDK and Redis need shared libraries. Maven's dependencies would add a second JDK.
 no_deps=--no-deps
-[ "$package" != openjdk ] || no_deps=
+case $package in openjdk | redis-server) no_deps= ;; esac
 
 # Shell integrations define the clients as functions and export these variables.
 find_client() {
