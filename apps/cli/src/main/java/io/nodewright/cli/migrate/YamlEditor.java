@@ -82,7 +82,7 @@ final class YamlEditor {
   void requireUniqueKeys(MappingNode mapping) {
     Set<String> keys = new HashSet<>();
     for (NodeTuple entry : mapping.getValue()) {
-      if (!keys.add(YamlNodes.key(entry))) {
+      if (!keys.add(YamlNodes.key(entry)) && !YamlNodes.key(entry).equals("<<")) {
         throw failure(
             entry.getKeyNode(),
             "duplicate key \"%s\"; remove one, or separate objects with ---"

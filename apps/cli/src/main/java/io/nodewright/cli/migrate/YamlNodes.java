@@ -48,11 +48,15 @@ final class YamlNodes {
 
   private static void collect(Node node, List<NodeTuple> entries, Set<Node> visited) {
     if (node instanceof MappingNode mapping && visited.add(node)) {
-      mapping.getValue().stream().filter(each -> !key(each).equals("<<")).forEach(entries::add);
-      for (NodeTuple entry : mapping.getValue()) {
+      // Unlike the YAML specification, kubectl lets a merge key override the keys before it.
+      int start = entries.size();
+      for (NodeTuple entry : mapping.getValue().reversed()) {
         if (key(entry).equals("<<")) {
           collect(entry.getValueNode(), entries, visited);
           items(entry.getValueNode()).forEach(each -> collect(each, entries, visited));
+          start = entries.size();
+        } else {
+          entries.add(start, entry);
         }
       }
     }

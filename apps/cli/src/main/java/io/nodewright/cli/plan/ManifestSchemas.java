@@ -124,6 +124,8 @@ final class ManifestSchemas {
               .formatted(
                   error.getKeyword().equals("minimum") ? "least" : "most",
                   error.getSchemaNode().asLong());
+    } else if (error.getKeyword().equals("type") && error.getInstanceNode().isNull()) {
+      message = "has no value; set one, or remove the item";
     } else if (error.getKeyword().equals("type")
         && error.getSchemaNode().asString("").equals("string")
         && error.getInstanceNode().isValueNode()) {

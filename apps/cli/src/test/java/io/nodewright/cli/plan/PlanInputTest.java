@@ -98,4 +98,13 @@ class PlanInputTest {
     Files.writeString(folder.resolve("a.yaml"), text);
     return PlanInput.read(List.of(folder.toString()), List.of("deleted"));
   }
+
+  @Test
+  void aMergeKeyOverridesTheKeysBeforeItAsInKubectl() throws IOException {
+    PlanInput input = read(HEAD + "spec: {pool: gpu, <<: {pool: cpu, zone: a}, <<: {zone: b}}");
+
+    assertEquals(
+        "{\"zone\":\"b\",\"pool\":\"cpu\"}",
+        input.objects().getFirst().json().path("spec").toString());
+  }
 }

@@ -27,10 +27,7 @@ record NullKeyCheck(AdmissionWebhook next) implements AdmissionWebhook {
           mistakes.stream().map(NullKeys.Mistake::describe).collect(Collectors.joining("\n")));
     }
     List<String> warnings = new ArrayList<>();
-    if (!applied(request)) {
-      warnOfEmptiedSelectors(
-          request.oldObject().path("spec"), request.object().path("spec"), "spec", warnings);
-    }
+    warnOfTraces(request.oldObject().path("spec"), request.object().path("spec"), "spec", warnings);
     return next.admit(request).withWarnings(warnings);
   }
 
@@ -65,17 +62,24 @@ record NullKeyCheck(AdmissionWebhook next) implements AdmissionWebhook {
     }
   }
 
-  /// In a merge patch, as Helm 3 sends, a null removes its key and leaves no other trace.
-  private static void warnOfEmptiedSelectors(
+  /// Kustomize's patches and merge patches, as from Helm 3 or `kubectl edit`, drop a null before
+  /// any webhook runs. What they leave may also be intended, so it draws only a warning.
+  private static void warnOfTraces(
       JsonNode before, JsonNode after, String path, List<String> warnings) {
-    JsonNode labels = after.path("matchLabels");
-    if (labels.isObject() && labels.isEmpty() && !before.path("matchLabels").isEmpty()) {
-      warnings.add(
-          path
-              + ".matchLabels is now empty; if that is not intended, look for a typo such as {key=value}");
+    if (after.equals(before)) {
+      return;
+    }
+    if (after.isObject() && (path.endsWith(".matchLabels") || path.equals("spec.rollout"))) {
+      List<String> lost = before.propertyNames().stream().filter(key -> !after.has(key)).toList();
+      if (after.isEmpty() || !lost.isEmpty()) {
+        warnings.add(
+            "%s %s; if that is not intended, look for a key without a value, such as {key=value}"
+                .formatted(
+                    path,
+                    lost.isEmpty() ? "is empty" : "no longer has " + String.join(", ", lost)));
+      }
     }
     after.forEachEntry(
-        (name, child) ->
-            warnOfEmptiedSelectors(before.path(name), child, path + "." + name, warnings));
+        (name, child) -> warnOfTraces(before.path(name), child, path + "." + name, warnings));
   }
 }

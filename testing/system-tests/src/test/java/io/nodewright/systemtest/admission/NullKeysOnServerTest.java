@@ -73,18 +73,23 @@ class NullKeysOnServerTest {
 
   @Test
   void aKnownFieldMayBeNullAndAnUpdateIsCheckedToo() throws IOException {
-    String output =
-        send(
-            "apply",
-            "NodeWright",
-            "name: edited",
-            "rollout: null, nodeSelectors: {matchLabels: {}}");
-    assertFalse(output.contains("matchLabels"), output);
+    String output = send("apply", "NodeWright", "name: edited", "rollout: null, nodeSelectors: {}");
+    assertFalse(output.contains("nodeSelectors"), output);
 
     assertSuggests("pool: gpu", () -> send("apply", "NodeWright", "name: edited", TYPO));
 
     send("apply", "NodeWright", "name: edited", CORRECT);
-    assertTrue(patchPool("edited", "null").contains("matchLabels is now empty"));
+    assertTrue(patchPool("edited", "null").contains("matchLabels no longer has pool"));
+  }
+
+  @Test
+  void whatKustomizeLeavesOfATypoDrawsAWarning() throws IOException {
+    String output =
+        send("apply", "NodeWright", "name: built", "nodeSelectors: {matchLabels: {}}, rollout: {}");
+
+    assertTrue(
+        output.contains("matchLabels is empty") && output.contains("spec.rollout is empty"),
+        output);
   }
 
   @Test
