@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
 import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.NodeTeardown;
+import io.nodewright.engine.snapshot.NodeTimes;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,5 +109,49 @@ class LateTaintsTest extends RevisionFixture {
 
     assertEquals(List.of("n2", "n3", "n4"), reached());
     assertEquals("", message("RolledBack"));
+  }
+
+  @Test
+  void aScaleDownDoesNotExcuseAnEarlierTaint() {
+    taintCanary(NETWORK, false);
+
+    fleet
+        .taint("n1", NETWORK, new Taint("karpenter.sh/disrupted", "", "NoSchedule"))
+        .runToCompletion();
+    fleet.deleteNode("n1").runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+  }
+
+  @Test
+  void aScaleDownDoesNotEndAStall() {
+    taintCanary(OTHER, false);
+    fleet.wait(PAST_GRACE).settle();
+
+    fleet
+        .taint("n1", OTHER, new Taint("karpenter.sh/disrupted", "", "NoSchedule"))
+        .runToCompletion();
+    fleet.deleteNode("n1").runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+  }
+
+  @Test
+  void theGracePeriodBeginsWithTheConditionTaint() {
+    taintCanary(OTHER, false);
+    fleet.wait(PAST_GRACE).settle();
+    NodeTimes times =
+        new NodeTimes(
+            Instant.EPOCH, Instant.EPOCH, new TreeMap<>(Map.of(NETWORK.key(), fleet.now())));
+
+    fleet
+        .taint("n1", NETWORK)
+        .change(
+            "n1", view -> view.toBuilder().teardown(NodeTeardown.NONE.withTimes(times)).build());
+
+    fleet.wait(Duration.ofMinutes(9)).runToCompletion();
+    assertEquals("", message("RolledBack"));
+    fleet.wait(Duration.ofMinutes(2)).runToCompletion();
+    assertSays("RolledBack", NETWORK.key());
   }
 }

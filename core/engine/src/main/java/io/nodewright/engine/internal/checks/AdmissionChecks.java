@@ -164,14 +164,17 @@ public final class AdmissionChecks {
     if (node.untolerated().isEmpty()) {
       return Admission.OPEN;
     }
-    List<Taint> late = node.logged() ? LateTaints.of(node.context(), node.node()) : List.of();
+    List<Taint> late =
+        (node.logged() && !node.interruptOpen())
+            ? LateTaints.of(node.context(), node.node())
+            : List.of();
     if (!late.isEmpty()) {
       return new Held(
           Effect.BLOCK,
           Reason.TAINTED_AFTER_CHANGE,
           "the node got the taint %s after its change began, and does not pass until that taint goes"
               .formatted(late.getFirst().shown()),
-          "if the change caused the taint, run kubectl nodewright rollout undo %s; otherwise wait, or run %s"
+          "if the change caused the taint, run kubectl nodewright rollout undo %s; otherwise wait, tolerate it, or run %s"
               .formatted(node.context().name(), Remedies.ignore(Remedies.ANY_NODE)));
     }
     boolean onlyNotReady =

@@ -166,6 +166,7 @@ public final class AttemptLogUpdate {
 
   private static boolean showsNoHarm(NodeContext node) {
     return !showsSymptom(node)
+        && !LateTaints.lasting(node)
         && !failedOrWithinGrace(node)
         && node.entries().values().stream().noneMatch(each -> each.state() == StageState.ERRORING);
   }

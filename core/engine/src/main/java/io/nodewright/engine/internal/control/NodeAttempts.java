@@ -85,10 +85,13 @@ public final class NodeAttempts {
             .map(each -> NodeFailure.failedCheck(node, each.getKey(), each.getValue()))
             .or(
                 () ->
-                    LateTaints.ofConditions(node).stream()
+                    LateTaints.of(node.context(), node.node()).stream()
                         .findFirst()
                         .map(taint -> NodeFailure.tainted(node, taint).cause()))
-            .orElse("");
+            .orElse(
+                node.node().marks().quarantined()
+                    ? "node %s is quarantined".formatted(node.name())
+                    : "");
   }
 
   /// Whether the node is NotReady, and no other NodeWright's interrupt explains that.

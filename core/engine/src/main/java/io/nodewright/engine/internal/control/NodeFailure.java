@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /// A failed stage or health check on one node, or its loss, which `spec.rollout.onFailure` reacts
@@ -135,19 +137,20 @@ public record NodeFailure(
   }
 
   /// A network plugin's taint can last through a whole reboot, so the grace period starts again
-  /// with the end of each stage.
+  /// with the end of each stage, of any NodeWright.
   static NodeFailure tainted(NodeContext node, Taint taint) {
     Instant added = node.node().times().taintedSince().getOrDefault(taint.key(), Instant.EPOCH);
-    Instant since = Collections.max(List.of(added, NodeAttempts.equivalentRun(node).updated()));
-    boolean interrupted =
-        node.jobs().stream().anyMatch(job -> !job.processed() && job.key().stage().isInterrupt());
+    Instant since =
+        node.node().records().values().stream()
+            .map(each -> each.rollout().value().history().last().updated())
+            .reduce(added, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()));
     return new NodeFailure(
         node.name(),
         Kind.PERSISTENT,
         "",
         "node %s got the taint %s after its host changed".formatted(node.name(), taint.shown()),
         since,
-        interrupted ? Instant.MAX : since.plus(NodeHealth.FAILING_GRACE));
+        node.interruptOpen() ? Instant.MAX : since.plus(NodeHealth.FAILING_GRACE));
   }
 
   /// Only a kubelet enforces a stage's timeout, so the operator has to time a node that is down.

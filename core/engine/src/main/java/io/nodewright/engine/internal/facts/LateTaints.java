@@ -1,6 +1,8 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.internal.shared.NodeSignals;
+import io.nodewright.engine.maintenance.HealthVerification;
+import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeView;
@@ -18,11 +20,30 @@ public final class LateTaints {
     if (node.taints().isEmpty() || !context.guarded() || context.restoring()) {
       return List.of();
     }
-    boolean begun =
-        changes(context, node)
-            .limit(1)
-            .anyMatch(run -> context.revision().equivalents().contains(run.revisionId()));
-    return begun ? suspects(context, node) : List.of();
+    // A removal stops the network plugin too, but does not excuse a taint that came before it.
+    boolean leftHealthy =
+        NodeSignals.beingRemoved(node)
+            && context.revision().attempts().lists(node.uid(), AttemptLog.State.REMOVED);
+    return reached(context, node) && !leftHealthy ? suspects(context, node) : List.of();
+  }
+
+  /// Whether nothing but such a taint has kept the node from passing, for longer than the grace
+  /// period. Removing that node is then no evidence for the change: autoscalers prefer it, as it
+  /// stays empty.
+  public static boolean lasting(NodeContext node) {
+    return !of(node.context(), node.node()).isEmpty()
+        && !node.unfinishedJob()
+        && node.node().verifications().values().stream()
+            .noneMatch(each -> each.state() == HealthVerification.State.PASSED)
+        && !node.context()
+            .now()
+            .isBefore(node.rollout().history().last().updated().plus(NodeHealth.FAILING_GRACE));
+  }
+
+  private static boolean reached(ReconcileContext context, NodeView node) {
+    return changes(context, node)
+        .limit(1)
+        .anyMatch(run -> context.revision().equivalents().contains(run.revisionId()));
   }
 
   /// Those among them with which Kubernetes itself reports that the node is unhealthy.
@@ -68,8 +89,8 @@ public final class LateTaints {
   /// The not-ready and unreachable taints are left out, because the `Ready` condition is judged
   /// itself.
   private static List<Taint> suspects(ReconcileContext context, NodeView node) {
-    return NodeSignals.beingRemoved(node)
-        ? List.of()
-        : context.tolerance().untolerated(node.taints(), true);
+    return context.tolerance().untolerated(node.taints(), true).stream()
+        .filter(taint -> !NodeSignals.announcesRemoval(taint.key()))
+        .toList();
   }
 }

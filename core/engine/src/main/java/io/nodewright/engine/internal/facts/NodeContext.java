@@ -114,6 +114,11 @@ public final class NodeContext {
         .anyMatch(job -> !job.processed() && !job.deleting() && !job.suspended());
   }
 
+  /// Whether any NodeWright's interrupt is running, or has a result that is still to be recorded.
+  public boolean interruptOpen() {
+    return jobs.stream().anyMatch(job -> !job.processed() && job.key().stage().isInterrupt());
+  }
+
   public ReconcileContext context() {
     return context;
   }

@@ -12,6 +12,8 @@ public final class NodeSignals {
           "ToBeDeletedByClusterAutoscaler",
           "karpenter.sh/disrupted",
           "karpenter.sh/disruption",
+          "aws-node-termination-handler/spot-itn",
+          "aws-node-termination-handler/asg-lifecycle-termination",
           "cloud.google.com/impending-node-termination");
 
   private static final Set<String> SHUT_DOWN =
@@ -28,6 +30,10 @@ public final class NodeSignals {
           "node.kubernetes.io/pid-pressure");
 
   private NodeSignals() {}
+
+  public static boolean announcesRemoval(String key) {
+    return REMOVAL.contains(key);
+  }
 
   public static boolean isConditionTaint(String key) {
     return CONDITIONS.contains(key);
