@@ -56,6 +56,15 @@ check_host() {
   fi
 }
 
+# A Node stays Ready without its etcd or API server. This node's own pods do not count, so that a retry can fix them.
+check_other_members() {
+  local pods others=(pods --selector=tier=control-plane --field-selector="spec.nodeName!=$(node_name)")
+  pods=$(kube get "${others[@]}" -o name)
+  # kubectl wait fails if nothing matches, as with a single control-plane node.
+  [[ -z $pods ]] || kube wait "${others[@]}" --for=condition=Ready --timeout=25s ||
+    fail 'a control-plane pod of another node is not Ready; see kubectl -n kube-system get pods -l tier=control-plane'
+}
+
 check_cluster() {
   local holder finished
   await_api_server
@@ -67,6 +76,7 @@ check_cluster() {
     check_skew "another node's kubelet" 3 "$(kubelet_versions '')"
     kube wait nodes --selector=node-role.kubernetes.io/control-plane --for=condition=Ready --timeout=25s ||
       fail 'not every control-plane node is Ready'
+    check_other_members
   else
     finished=$(finished_version)
     [[ $finished == "$TARGET" ]] ||

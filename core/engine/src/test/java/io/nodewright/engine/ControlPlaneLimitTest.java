@@ -4,9 +4,13 @@ import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.drain.PodBuilder;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Control-plane nodes are disrupted one at a time, even if work began before the policy existed.
 class ControlPlaneLimitTest extends MaintenancePolicyFixture {
@@ -69,5 +73,85 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
     assertHeld("allows one control-plane node at a time, and waits for n1");
     fleet.wait(HOUR);
     assertCordoned("n2");
+  }
+
+  private static PodBuilder component(String name, String node) {
+    return aPod(name + "-" + node)
+        .in("kube-system")
+        .on(node)
+        .label("tier", "control-plane")
+        .label("component", name)
+        .mirror();
+  }
+
+  @Test
+  void aPodThatIsNotReadyAfterTheBootDelaysTheNextNode() {
+    start(aPolicy("p").unlimited()).pods().add(component("etcd", "n1").unreadyMirror());
+    fleet.runToCompletion().wait(HOUR);
+    assertCordoned();
+    assertComplete("1/2");
+    assertHeld("waits for n1 (pod kube-system/etcd-n1 is not Ready)");
+    assertEquals(Set.of("n1", "n2"), fleet.last().podsWanted());
+
+    fleet.pods().add(component("etcd", "n1"));
+    fleet.runToCompletion();
+    assertComplete("2/2");
+    assertEquals(Set.of(), fleet.last().podsWanted());
+  }
+
+  @Test
+  void aCordonWaitsUntilTheOtherNodesPodsAreListed() {
+    fleet.pods().seen("n2", false);
+    start(aPolicy("p").unlimited());
+    assertCordoned();
+    fleet.pods().seen("n2", true);
+    assertCordoned("n1");
+  }
+
+  @ParameterizedTest(name = "with {0} down on n1 and {1} on n2, {2} goes first")
+  @CsvSource({
+    "etcd, etcd, n1",
+    "kube-scheduler, kube-controller-manager, n1",
+    "kube-apiserver, etcd, n2",
+    "kube-scheduler, kube-apiserver, n2"
+  })
+  void oneOfTwoMembersThatAreDownCanBeFixed(String first, String second, String expected) {
+    fleet
+        .pods()
+        .add(component(first, "n1").unreadyMirror())
+        .add(component(second, "n2").unreadyMirror());
+    start(aPolicy("p").unlimited());
+    assertCordoned(expected);
+  }
+
+  @Test
+  void aDrainGivesWayToTheMemberThatIsDown() {
+    guard("n1");
+    start(aPolicy("p"), oneByOne());
+    assertCordoned("n1");
+    fleet.pods().add(component("etcd", "n2").unreadyMirror());
+    fleet.settle().wait(MINUTE).settle().wait(MINUTE);
+    assertCordoned("n2");
+
+    fleet.pods().add(component("etcd", "n2")).gone("db-n1");
+    fleet.runToCompletion();
+    assertComplete("2/2");
+  }
+
+  @Test
+  void otherStaticPodsDoNotCount() {
+    fleet.pods().add(aPod("proxy").in("kube-system").on("n2").unreadyMirror());
+    start(aPolicy("p").unlimited());
+    assertCordoned("n1");
+  }
+
+  @Test
+  void workersDoNotWaitForAMemberThatIsDown() {
+    fleet
+        .node(Fixtures.aNode("n3").label("zone", "a"))
+        .pods()
+        .add(component("etcd", "n2").unreadyMirror());
+    start(aPolicy("p"), oneByOne().selecting("zone", "a"));
+    assertCordoned("n3");
   }
 }

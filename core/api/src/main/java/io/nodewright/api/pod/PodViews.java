@@ -62,19 +62,26 @@ public final class PodViews {
                 .anyMatch(each -> each.getEmptyDir() != null),
             owner(meta).map(OwnerReference::getUid).orElse(""),
             false,
-            termination(meta, spec),
+            termination(meta, spec, pod.getStatus()),
             claims(meta, spec),
             namespace.equals(meta.getNamespace()) && labels.containsKey(Keys.OPERATOR_POD)
                 ? OperatorPodViews.placement(spec)
                 : OperatorPodPlacement.NONE));
   }
 
-  private static PodView.Termination termination(ObjectMeta meta, PodSpec spec) {
+  private static PodView.Termination termination(ObjectMeta meta, PodSpec spec, PodStatus status) {
     Optional<Instant> due = Times.parse(meta.getDeletionTimestamp());
     return new PodView.Termination(
         due.orElse(Instant.MAX),
         due.isPresent() ? List.copyOf(NullDefaults.list(meta.getFinalizers())) : List.of(),
-        NullDefaults.number(spec.getPriority(), 0) >= SYSTEM_PRIORITY);
+        NullDefaults.number(spec.getPriority(), 0) >= SYSTEM_PRIORITY,
+        NullDefaults.map(meta.getAnnotations()).containsKey(MIRROR) && !ready(status));
+  }
+
+  private static boolean ready(PodStatus status) {
+    return status != null
+        && NullDefaults.list(status.getConditions()).stream()
+            .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
   }
 
   private static List<String> claims(ObjectMeta meta, PodSpec spec) {

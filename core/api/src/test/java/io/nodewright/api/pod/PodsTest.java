@@ -179,4 +179,27 @@ class PodsTest {
         .withNodeName("n1")
         .endSpec();
   }
+
+  @Test
+  void readinessIsReadOnlyForMirrorPods() {
+    assertFalse(VIEWS.of(pod("Node", true).build()).orElseThrow().termination().unreadyMirror());
+    for (String ready : List.of("True", "False", "Unknown")) {
+      Pod mirror =
+          pod("Node", true)
+              .editMetadata()
+              .addToAnnotations("kubernetes.io/config.mirror", "x")
+              .endMetadata()
+              .withNewStatus()
+              .addNewCondition()
+              .withType("Ready")
+              .withStatus(ready)
+              .endCondition()
+              .endStatus()
+              .build();
+      assertEquals(
+          !ready.equals("True"),
+          VIEWS.of(mirror).orElseThrow().termination().unreadyMirror(),
+          ready);
+    }
+  }
 }

@@ -73,11 +73,18 @@ public record PodView(
         OperatorPodPlacement.NONE);
   }
 
-  /// A pod's pending deletion, and its place in the order of shutdown.
+  /// Whether a pod is down or going down, and its place in the order of shutdown.
   ///
   /// @param due `metadata.deletionTimestamp`, the end of the grace period
   /// @param critical whether it has one of the two system priority classes
-  public record Termination(Instant due, List<String> finalizers, boolean critical) {
+  /// @param unreadyMirror whether it is a mirror pod that is not Ready. The readiness of other pods
+  ///   is left out, because each change would cause a reconcile.
+  public record Termination(
+      Instant due, List<String> finalizers, boolean critical, boolean unreadyMirror) {
+    /// The deletion of a pod that is Ready, or is no mirror pod.
+    public Termination(Instant due, List<String> finalizers, boolean critical) {
+      this(due, finalizers, critical, false);
+    }
 
     /// The deletion of an ordinary pod.
     public Termination(Instant due, List<String> finalizers) {

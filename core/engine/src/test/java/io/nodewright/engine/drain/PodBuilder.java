@@ -96,6 +96,11 @@ public final class PodBuilder {
     return this;
   }
 
+  public PodBuilder unreadyMirror() {
+    termination = new PodView.Termination(Instant.MAX, List.of(), true, true);
+    return mirror();
+  }
+
   public PodBuilder deletedAt(Instant due, String... finalizers) {
     termination = new PodView.Termination(due, List.of(finalizers));
     return terminating();

@@ -45,7 +45,15 @@ public final class MaintenanceCheck implements AdmissionCheck {
           HoldOption.SUSPEND_DRAIN,
           HoldOption.DEFER_REBOOT);
 
+  private static final Held PODS_UNKNOWN =
+      new Held(
+          Effect.DELAY,
+          Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+          "waiting for the pods of the control-plane nodes to be listed",
+          "");
+
   private final Scope scope;
+  private final ControlPlanePods controlPlanePods;
   private final List<PolicyLedger> ledgers;
   private final WaitingGroups groups;
   private final Admission open;
@@ -63,6 +71,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
                 .filter(node -> node.member() && readyToStart(node, earlier))
                 .map(NodeContext::node));
     FleetSnapshot snapshot = scope.context().snapshot();
+    controlPlanePods = new ControlPlanePods(snapshot);
     ControlPlaneLimit controlPlane = new ControlPlaneLimit(snapshot);
     snapshot
         .maintenancePolicies()
@@ -121,7 +130,17 @@ public final class MaintenanceCheck implements AdmissionCheck {
         held.remedy(),
         held.since(),
         open.until(),
-        held.reason() == Reason.MAINTENANCE_WINDOW ? WINDOW_CLOSED : QUEUED);
+        options(held, node));
+  }
+
+  private Set<HoldOption> options(Held held, NodeContext node) {
+    if (held.reason() == Reason.MAINTENANCE_WINDOW) {
+      return WINDOW_CLOSED;
+    }
+    // The member that is down may need this node's slot for its fix.
+    return memberDown(node).isPresent()
+        ? EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON)
+        : QUEUED;
   }
 
   /// Requests slots for the batch members that are ready to be cordoned once they have a slot.
@@ -136,6 +155,11 @@ public final class MaintenanceCheck implements AdmissionCheck {
         .mapToObj(scope.nodes()::name)
         .filter(name -> ordered || ledgers.stream().anyMatch(each -> each.slot(name).isPresent()))
         .forEach(requests.slots()::add);
+    if (controlPlanePods.members().stream()
+        .flatMap(name -> Stream.ofNullable(scope.nodes().get(name)))
+        .anyMatch(node -> DisruptiveWork.governed(node, node) && quorumPolicy(node).isPresent())) {
+      requests.pods().addAll(controlPlanePods.members());
+    }
   }
 
   @Override
@@ -190,7 +214,25 @@ public final class MaintenanceCheck implements AdmissionCheck {
                 : ledger.hold(Reason.MAINTENANCE_SLOT, view);
       }
     }
-    return result;
+    if (quorumPolicy(node).isPresent() && !controlPlanePods.listed()) {
+      return PODS_UNKNOWN;
+    }
+    return memberDown(node).orElse(result);
+  }
+
+  /// The first policy that makes the node depend on the other control-plane nodes' pods.
+  private Optional<PolicyLedger> quorumPolicy(NodeContext node) {
+    return controlPlanePods.concern(node.node())
+        ? ledgers.stream()
+            .filter(each -> each.selects(node.node()) && each.protectsControlPlane())
+            .findFirst()
+        : Optional.empty();
+  }
+
+  private Optional<Admission> memberDown(NodeContext node) {
+    return quorumPolicy(node)
+        .filter(_ -> !controlPlanePods.blockers(node.node()).isEmpty())
+        .map(ledger -> ledger.holdForPods(controlPlanePods.blockers(node.node())));
   }
 
   /// Whether disruptive work has begun since the node was last cordoned.
@@ -212,16 +254,20 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return !node.settled() && RolloutNodes.idle(node) && Holds.of(node, earlier).isOpen();
   }
 
-  /// Whether a policy holds the node for any reason other than waiting for its slot to be stored.
+  /// Whether a policy holds the node for any reason other than a pending write or list.
   private static boolean obstructs(Admission result) {
-    return result instanceof Held held && held.reason() != Reason.MAINTENANCE_SLOT;
+    return result instanceof Held held
+        && held.reason() != Reason.MAINTENANCE_SLOT
+        && !held.equals(PODS_UNKNOWN);
   }
 
   /// Whether the node should request a slot. It may do so even while this check holds it, because
-  /// [SlotAllocator] enforces the same limits. A hold from any other check prevents the request.
+  /// [SlotAllocator] enforces the same limits. A hold from any other check prevents the request,
+  /// and so does a control-plane pod, because the allocator sees no pods.
   private boolean wantsSlot(NodeContext node, Holds holds) {
     boolean onlyHeldHere = holds.all().stream().allMatch(check(node)::equals);
     return onlyHeldHere
+        && memberDown(node).isEmpty()
         && (!node.cordon().held() || !holds.isOpen())
         && DisruptiveWork.governed(node, node);
   }

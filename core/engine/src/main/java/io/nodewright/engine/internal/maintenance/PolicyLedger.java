@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.HealthVerification;
@@ -200,6 +201,14 @@ final class PolicyLedger {
     }
     long soaking = slots.values().stream().filter(slot -> slot.phase() == Phase.SOAKING).count();
     return excess <= soaking - own.stream().filter(node -> inPhase(node, Phase.SOAKING)).count();
+  }
+
+  boolean protectsControlPlane() {
+    return limits.protectsControlPlane();
+  }
+
+  Held holdForPods(List<PodView> unready) {
+    return messages().controlPlanePods(unready);
   }
 
   Held holdGroup(int size) {

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
@@ -78,7 +79,12 @@ record PolicyMessages(
         "wait for that node to return, or repair it");
   }
 
-  Held group(int size) {
+  Held controlPlanePods(List<PodView> unready) {
+List<String> members = unready.stream().map(pod -> "%s (pod %s/%s is not Ready)".formatted(pod.node(), pod.ref().namespace(), pod.ref().name())).toList();
+return held(Reason.MAINTENANCE_CONTROL_PLANE, "allows one control-plane node at a time, and waits for " + Texts.some(members), "wait for that pod to become Ready, or repair it");
+}
+
+Held group(int size) {
     return held(
         Reason.MAINTENANCE_SLOT,
         "%s; the %d nodes of this group start together once all of them fit"
