@@ -18,7 +18,7 @@ ln -sfT /run root/var/run
 in_guest /sbin/depmod "$kernel"
 in_guest /sbin/ldconfig
 
-cp "$here"/{scenario,host,os-updates,../guest}.sh root/
+cp "$here"/{scenario,host,os-updates,trial,../guest}.sh root/
 cat >root/etc/systemd/system/scenario.service <<'UNIT'
 [Unit]
 Wants=dbus.service systemd-logind.service multi-user.target

@@ -8,6 +8,8 @@ exec >/dev/ttyS1 2>&1
 . /host.sh
 # shellcheck source=packaging/images/src/test/grub/os-updates.sh
 . /os-updates.sh
+# shellcheck source=packaging/images/src/test/grub/trial.sh
+. /trial.sh
 set -E
 trap 'echo "${BASH_SOURCE[0]}:$LINENO: $BASH_COMMAND"; tail -n 8 /agent.out' ERR
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("sandbox")
-@Tag("slow")
 class NodeRebootTest {
   private static final String POLICY =
       """

@@ -1,5 +1,6 @@
 package io.nodewright.images;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nodewright.library.Catalog;
@@ -18,9 +19,30 @@ class HostLayoutsTest {
   private static final Path SCRIPTS = Path.of("src/test/host").toAbsolutePath();
   private static final String CONTAINERD = "containerd iproute2 openssl";
 
+  /// The cases of the slow tests that CI runs too.
+  private static final List<String> SAFEGUARDS =
+      List.of(
+          "test_a_good_change_stays_and_the_watchdog_removes_itself",
+          "test_a_harmful_change_is_not_written_again_until_it_is_edited",
+          "test_arguments_become_permanent_only_after_a_healthy_trial_boot",
+          "test_an_argument_of_two_packages_that_fails_its_trial_never_becomes_permanent",
+          "test_a_drop_in_takes_effect_and_an_uninstall_leaves_nothing",
+          "test_config_that_stops_containerd_is_rejected",
+          "test_config_that_stops_only_the_cri_plugin_is_rejected");
+
   @TestFactory
   List<DynamicTest> grubbyAndRefusals(@TempDir Path folder) throws IOException {
     return host(folder, "iproute2").of("1", "grubby", "refusal");
+  }
+
+  @TestFactory
+  List<DynamicTest> safeguards(@TempDir Path folder) throws IOException {
+    List<DynamicTest> tests =
+        host(folder, CONTAINERD).of("1", "watchdog", "containerd").stream()
+            .filter(test -> SAFEGUARDS.contains(test.getDisplayName()))
+            .toList();
+    assertEquals(SAFEGUARDS.size(), tests.size(), "a test was renamed");
+    return tests;
   }
 
   @Tag("slow")

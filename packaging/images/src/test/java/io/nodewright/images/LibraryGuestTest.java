@@ -56,6 +56,11 @@ class LibraryGuestTest {
   @BeforeAll
   @Timeout(value = 3, unit = TimeUnit.HOURS)
   static void runScenario(@TempDir Path folder) throws IOException {
+    output = run(folder, CHECKS);
+  }
+
+  /// Boots a new guest, and returns the output of these checks.
+  static String run(Path folder, List<String> checks) throws IOException {
     SystemdMachine machine = new SystemdMachine(folder);
     machine.install(
         List.of(
@@ -69,8 +74,8 @@ class LibraryGuestTest {
             "libc-bin",
             "linux-image-cloud-amd64",
             "perl-base"));
-    Files.write(machine.root().resolve("checks"), CHECKS);
-    output = machine.run("grub");
+    Files.write(machine.root().resolve("checks"), checks);
+    return machine.run("grub");
   }
 
   @ParameterizedTest

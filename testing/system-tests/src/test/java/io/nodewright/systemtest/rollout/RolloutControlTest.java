@@ -26,7 +26,6 @@ import org.junit.jupiter.api.TestInstance;
 /// Tests stopping and resuming a rollout, the runtime-required taint and the sequencing of
 /// NodeWrights, against a real control plane. Each test selects its own nodes by the label `case`.
 @Tag("sandbox")
-@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolloutControlTest {
   private static final String GOOD = "#!/bin/bash\nexit 0\n";
@@ -174,6 +173,7 @@ class RolloutControlTest {
     assertEquals(List.of("node-4", "node-5"), nodesWithJobs("second"));
   }
 
+  @Tag("slow")
   @Test
   @DisplayName("a rejected taint is reported and retried, and no package runs until it is applied")
   void rejectedTaint() {
@@ -256,6 +256,7 @@ class RolloutControlTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aJobThatOutlivesItsNodeObjectIsUninstalled() throws IOException {
     cluster.image(
