@@ -214,8 +214,9 @@ public final class Keys {
   /// Annotation of node-metadata ConfigMaps: a fingerprint of the packages that they describe.
   public static final String PACKAGES = PREFIX + "packages";
 
-  /// Annotation of Jobs: the problems that have already been reported for the Job, one per line, so
-  /// that each event is emitted once.
+  /// Annotation of Jobs: the operator's notes, one per line. They list the problems already
+  /// reported, and the resumes, evictions and rejections that decide about retries and the node's
+  /// release.
   public static final String TOLD = PREFIX + "told";
 
   /// Annotation of inspection Jobs: an ID derived from the package and its last stored result. The

@@ -29,9 +29,9 @@ import java.util.TreeSet;
 /// @param logs deprecated and always empty
 /// @param requeueAt when to reconcile again if nothing changes earlier
 /// @param podsWanted the nodes whose pods must be watched from now on
-/// @param emittedEvents the events already emitted for problems or waits that still last. Pass it
-///   back in the next snapshot, so that each is emitted once and waits are timed. It is not
-///   persisted, so a restart repeats the events.
+/// @param emittedEvents the engine's memory: emitted events, timers and recent observations, in an
+///   internal format. Pass it back unchanged in the next snapshot. It need not be persisted: losing
+///   it repeats events and restarts timers.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 /// @param drift one entry for each node and package that has `recheck` or has been verified
 /// @param workloadsWanted whether the next snapshots must include the pods of all nodes, to order

@@ -118,7 +118,7 @@ public final class Engine {
             List.of(),
             result.requeueAt(),
             result.podsWanted(),
-            result.emitted(),
+            result.memory().entries(),
             result.slotsWanted(),
             result.drift(),
             result.workloadsWanted());

@@ -190,7 +190,7 @@ class NodeClassTest {
         plan.started(),
         plan.verdicts().stream().map(verdict -> verdict.on(node)).toList(),
         plan.podsWanted(),
-        plan.emittedEvents(),
+        plan.memory(),
         plan.unremarkable(),
         plan.changesAt());
   }

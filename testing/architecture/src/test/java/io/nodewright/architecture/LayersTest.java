@@ -61,7 +61,7 @@ class LayersTest {
         .that()
         .resideInAPackage("..engine.internal..")
         .and()
-        .resideOutsideOfPackage(SHARED)
+        .resideOutsideOfPackages(SHARED, "..engine.internal.values")
         .should()
         .resideInAnyPackage(layers.toArray(String[]::new))
         .check(all);

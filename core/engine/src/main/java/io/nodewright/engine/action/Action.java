@@ -166,8 +166,8 @@ public sealed interface Action {
   /// write. Precondition: its UID.
   record MarkJobProcessed(JobFacts seen, Duration ttl) implements Action {}
 
-  /// Stores "notes" on a Job: markers for the problems already reported, so that each event is
-  /// emitted once. Precondition: the Job's UID.
+  /// Stores notes on a Job: the problems already reported, and the resumes, evictions and
+  /// rejections that later decisions read. Precondition: the Job's UID.
   ///
   /// @param notes all notes, including the existing ones
   record NoteOnJob(JobFacts seen, SortedSet<String> notes) implements Action {

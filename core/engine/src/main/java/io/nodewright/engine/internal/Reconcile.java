@@ -13,6 +13,7 @@ import io.nodewright.engine.internal.cache.DecisionValidity;
 import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.control.AttemptLogUpdate;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
+import io.nodewright.engine.internal.facts.EngineMemory;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RejectedRequests;
@@ -46,9 +47,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -78,7 +77,7 @@ public final class Reconcile {
       PublishedStatus status,
       Instant requeueAt,
       SortedSet<String> podsWanted,
-      SortedMap<String, String> emitted,
+      EngineMemory memory,
       List<String> slotsWanted,
       List<DriftFinding> drift,
       boolean workloadsWanted,
@@ -231,11 +230,12 @@ public final class Reconcile {
     nodeActions.sort(
         Comparator.comparing((NodeActions each) -> !each.inProgress())
             .thenComparing(NodeActions::node));
-    SortedMap<String, String> emitted = new TreeMap<>(orders.carriedOver());
-    emitted.putAll(idle.carriedOver());
-    attempts.ifPresent(each -> emitted.putAll(each.carriedOver()));
+    EngineMemory.Builder memory = new EngineMemory.Builder();
+    memory.putAll(orders.carriedOver());
+    memory.putAll(idle.carriedOver());
+    attempts.ifPresent(each -> memory.putAll(each.carriedOver()));
     for (PlannedNode each : plans.individual()) {
-      emitted.putAll(each.plan().emittedEvents());
+      memory.putAll(each.plan().memory());
       if (each.plan().podsWanted()) {
         podsWanted.add(each.node().name());
       }
@@ -258,7 +258,7 @@ public final class Reconcile {
         status,
         validity.requeueAt(now),
         podsWanted,
-        emitted,
+        memory.build(),
         slotsWanted,
         drift.findings(),
         NodeQueue.needsWorkloads(scope),

@@ -1,15 +1,14 @@
 package io.nodewright.engine.lifecycle;
 
+import io.nodewright.engine.internal.values.JobNotes;
+import io.nodewright.engine.internal.values.JobNotes.Kind;
 import io.nodewright.engine.lifecycle.Attempt.ContainerState;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /// Whether a Job's agent could not start, which is the only failure that another agent retries.
 final class AgentStart {
-  /// Keeps the answer on the Job, because the Job controller deletes the pod of a failed interrupt.
-  private static final String NOTE = "AgentNotStarted";
 
   /// A package of the standard library is copied from the agent image.
   private static final String LIBRARY = "nodewright.internal/";
@@ -49,19 +48,19 @@ final class AgentStart {
         }
       }
     }
-    return job.notes().contains(NOTE);
+    return new JobNotes(job.notes()).has(Kind.AGENT_NOT_STARTED);
   }
 
   /// The notes to store on an unfinished Job; empty if they are up to date.
   static Optional<SortedSet<String>> changedNotes(JobFacts job) {
-    if (job.deleting() || job.key().inspects() || failed(job) == job.notes().contains(NOTE)) {
+    JobNotes notes = new JobNotes(job.notes());
+    boolean noted = notes.has(Kind.AGENT_NOT_STARTED);
+    if (job.deleting() || job.key().inspects() || failed(job) == noted) {
       return Optional.empty();
     }
-    SortedSet<String> notes = new TreeSet<>(job.notes());
-    if (!notes.remove(NOTE)) {
-      notes.add(NOTE);
-    }
-    return Optional.of(notes);
+    JobNotes changed =
+        noted ? notes.without(Kind.AGENT_NOT_STARTED) : notes.with(Kind.AGENT_NOT_STARTED);
+    return Optional.of(changed.lines());
   }
 
   private static boolean cannotStart(ContainerState state) {

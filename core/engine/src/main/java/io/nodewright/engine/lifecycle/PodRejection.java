@@ -1,9 +1,10 @@
 package io.nodewright.engine.lifecycle;
 
+import io.nodewright.engine.internal.values.JobNotes;
+import io.nodewright.engine.internal.values.JobNotes.Kind;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /// Why the Job controller cannot create a Job's pod. Kubernetes reports this only in an event, so
 /// the operator stores it on the Job, in [JobFacts#notes].
@@ -11,26 +12,16 @@ import java.util.TreeSet;
 /// @param readAt when the Job's events were last read
 /// @param message of the latest `FailedCreate` event; empty if there is none
 public record PodRejection(Instant readAt, String message) {
-  private static final String PREFIX = "FailedCreate ";
 
   /// Parses the rejection from a Job's notes; empty if they have none.
   public static Optional<PodRejection> of(SortedSet<String> notes) {
-    return notes.stream()
-        .filter(note -> note.matches(PREFIX + "\\d{1,12}( .*)?"))
-        .map(note -> note.split(" ", 3))
-        .findFirst()
-        .map(
-            parts ->
-                new PodRejection(
-                    Instant.ofEpochSecond(Long.parseLong(parts[1])),
-                    parts.length > 2 ? parts[2] : ""));
+    return new JobNotes(notes)
+        .find(Kind.FAILED_CREATE)
+        .map(note -> new PodRejection(note.time(1), note.text(2)));
   }
 
   /// The notes with this rejection in place of any earlier one.
   public SortedSet<String> addTo(SortedSet<String> notes) {
-    SortedSet<String> result = new TreeSet<>(notes);
-    result.removeIf(note -> note.startsWith(PREFIX));
-    result.add((PREFIX + readAt.getEpochSecond() + " " + message.replaceAll("\\R+", " ")).strip());
-    return result;
+    return new JobNotes(notes).with(Kind.FAILED_CREATE, readAt, message).lines();
   }
 }

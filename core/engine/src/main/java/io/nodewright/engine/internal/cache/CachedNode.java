@@ -49,7 +49,7 @@ record CachedNode(
   /// Whether the plan can be cached, or shared with identical nodes.
   static boolean reusable(NodeContext node, NodePlan plan) {
     return plan.actions().isEmpty()
-        && plan.emittedEvents().isEmpty()
+        && plan.memory().isEmpty()
         && plan.unremarkable()
         && node.cacheable();
   }

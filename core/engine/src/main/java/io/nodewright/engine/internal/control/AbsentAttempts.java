@@ -44,18 +44,10 @@ final class AbsentAttempts {
     boolean unrelated =
         entry.state() == AttemptLog.State.REMOVED
             || entry.state() == AttemptLog.State.UNHEALTHY_BEFORE
-            || (entry.state() != AttemptLog.State.LOST
-                && context.emittedBefore().containsKey(healthyKey(uid)));
+            || (entry.state() != AttemptLog.State.LOST && context.memory().wasHealthy(uid));
     return unrelated
         ? new NodeAttempt(entry.node(), State.REMOVED, "")
         : new NodeAttempt(entry.node(), State.LOST, NodeFailure.deleted(entry.node()).cause());
-  }
-
-  /// The key under which one reconcile tells the next that a node was idle and healthy. It is kept
-  /// only in memory, because it says nothing about a Node that is deleted while the operator is
-  /// down.
-  static String healthyKey(String uid) {
-    return " healthy " + uid;
   }
 
   /// By Node UID. Includes the nodes that were healthy when they were deselected.

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.EngineMemory;
 import io.nodewright.engine.internal.facts.LateTaints;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
@@ -38,7 +39,7 @@ public final class AttemptLogUpdate {
   private final AttemptLog stored;
   private final Set<String> mayStart;
   private final SortedMap<String, Entry> entries = new TreeMap<>();
-  private final SortedMap<String, String> healthy = new TreeMap<>();
+  private final EngineMemory.Builder healthy = new EngineMemory.Builder();
   private final SortedSet<String> unconfirmed = new TreeSet<>();
   private AttemptLog next = AttemptLog.NONE;
   private Instant changesAt = Instant.MAX;
@@ -81,7 +82,7 @@ public final class AttemptLogUpdate {
                 entries.put(uid, new Entry(attempt.node(), state));
               }
               if (!attempt.failed()) {
-                healthy.put(AbsentAttempts.healthyKey(uid), "");
+                healthy.putHealthy(uid);
               }
               if (!stored.lists(uid, state)
                   && !context.snapshot().nodes().containsKey(attempt.node())) {
@@ -101,7 +102,7 @@ public final class AttemptLogUpdate {
     boolean working =
         hasWorkInFlight(node) || mayStart.contains(node.name()) || (node.busy() && !node.settled());
     if (node.ignored() || (!working && !node.health().pending() && showsNoHarm(node))) {
-      healthy.put(AbsentAttempts.healthyKey(node.node().uid()), "");
+      healthy.putHealthy(node.node().uid());
     }
     if (!node.ignored() && (working || node.health().holdsBatch() || failedOrWithinGrace(node))) {
       put(node);
@@ -256,7 +257,7 @@ public final class AttemptLogUpdate {
   }
 
   /// The nodes that are idle and healthy, for the next reconcile.
-  public SortedMap<String, String> carriedOver() {
-    return healthy;
+  public EngineMemory carriedOver() {
+    return healthy.build();
   }
 }

@@ -262,9 +262,10 @@ public final class ReconcileContext {
         .noneMatch(condition -> condition.observedGeneration() == view.generation());
   }
 
-  /// The events that earlier reconciles already emitted for ongoing problems or waits.
-  public SortedMap<String, String> emittedBefore() {
-    return snapshot.emittedEvents().getOrDefault(name(), Collections.emptySortedMap());
+  /// What the previous reconcile passed to this one.
+  public EngineMemory memory() {
+    return new EngineMemory(
+        snapshot.emittedEvents().getOrDefault(name(), Collections.emptySortedMap()));
   }
 
   /// Whether any package in the spec declares an interrupt or a config interrupt.

@@ -3,6 +3,8 @@ package io.nodewright.engine.internal.plan;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.facts.EngineMemory;
+import io.nodewright.engine.internal.facts.EngineMemory.IdleTimer;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.status.HeldNodes;
@@ -17,8 +19,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Times the nodes that have work but run no pod, so that each has a published wait after ten
 /// minutes without progress. The times pass from one reconcile to the next in memory, because
@@ -29,10 +29,6 @@ public final class IdleNodes {
 
   /// How long a new reason must last. The write that ends a long wait is not overdue at once.
   private static final Duration NEW_REASON = Duration.ofMinutes(1);
-
-  /// The key prefix in [Decision#emittedEvents][io.nodewright.engine.Decision]. The leading space
-  /// avoids a clash with that map's per-node keys.
-  private static final String KEY = " idle ";
 
   private static final Verdict DELIVERY =
       Verdict.onAllNodes("", Reason.CONFIG_CHANGE_OPENING, "applying a configMap change", "");
@@ -48,35 +44,9 @@ public final class IdleNodes {
           Reason.TAINTED_AFTER_CHANGE);
 
   private final ReconcileContext context;
-  private final SortedMap<String, String> timers = new TreeMap<>();
+  private final EngineMemory.Builder timers = new EngineMemory.Builder();
   private final List<Verdict> lasting = new ArrayList<>();
   private Instant changesAt = Instant.MAX;
-
-  /// @param state see [IdleCause#progress]
-  private record Timer(Instant since, Instant due, String state, String reason) {
-    static Timer start(Instant since, String state, String reason) {
-      return new Timer(since, since.plus(LIMIT), state, reason);
-    }
-
-    static Timer parse(String text) {
-      String[] parts = text.split(" ", 4);
-      return new Timer(
-          Instant.ofEpochMilli(Long.parseLong(parts[0])),
-          Instant.ofEpochMilli(Long.parseLong(parts[1])),
-          parts[2],
-          parts[3]);
-    }
-
-    Timer withReason(String other, Instant now) {
-      return reason.equals(other)
-          ? this
-          : new Timer(since, Collections.max(List.of(due, now.plus(NEW_REASON))), state, other);
-    }
-
-    String text() {
-      return since.toEpochMilli() + " " + due.toEpochMilli() + " " + state + " " + reason;
-    }
-  }
 
   public IdleNodes(ReconcileContext context) {
     this.context = context;
@@ -138,7 +108,7 @@ public final class IdleNodes {
 
   /// Keeps the earlier timers, for a reconcile that plans no node.
   public void keepTimers() {
-    timers.putAll(context.emittedBefore().subMap(KEY, KEY + Character.MAX_VALUE));
+    timers.putAll(context.memory().idleTimers());
   }
 
   /// The waits that have lasted ten minutes, blocked or routine, by node name.
@@ -152,8 +122,8 @@ public final class IdleNodes {
   }
 
   /// The timers, for the next reconcile.
-  public SortedMap<String, String> carriedOver() {
-    return timers;
+  public EngineMemory carriedOver() {
+    return timers.build();
   }
 
   private boolean writing(NodeContext node) {
@@ -176,8 +146,8 @@ public final class IdleNodes {
   private Optional<Verdict> observe(IdleCause idle) {
     if (idle.onlyRejected()) {
       // Keep timing, or the node would have no published wait for ten minutes after that one ends.
-      Timer timer = timer(idle.cause(), idle.progress(), true);
-      timers.put(KEY + idle.node().name(), Timer.start(timer.since(), timer.state(), "").text());
+      IdleTimer timer = timer(idle.cause(), idle.progress(), true);
+      timers.putIdleTimer(idle.node().name(), start(timer.since(), timer.state(), ""));
     }
     // A busy node's wait reasons may be unknown, which is no sign of progress.
     return idle.applies()
@@ -186,8 +156,8 @@ public final class IdleNodes {
   }
 
   private Optional<Verdict> time(Verdict cause, String state, boolean reasonUnknown) {
-    Timer timer = timer(cause, state, reasonUnknown);
-    timers.put(KEY + cause.node(), timer.text());
+    IdleTimer timer = timer(cause, state, reasonUnknown);
+    timers.putIdleTimer(cause.node(), timer);
     Instant due = timer.due();
     if (context.now().isBefore(due)) {
       changesAt = due.isBefore(changesAt) ? due : changesAt;
@@ -205,17 +175,25 @@ public final class IdleNodes {
     return wait.reason() == Reason.OVERDUE ? Optional.of(wait) : Optional.empty();
   }
 
-  private Timer timer(Verdict cause, String state, boolean reasonUnknown) {
+  private IdleTimer timer(Verdict cause, String state, boolean reasonUnknown) {
     String reason = cause.reason().word();
-    String carried = context.emittedBefore().get(KEY + cause.node());
-    if (carried == null) {
-      return Timer.start(publishedSince(cause), state, reason);
+    IdleTimer before = context.memory().idleTimer(cause.node()).orElse(null);
+    if (before == null) {
+      return start(publishedSince(cause), state, reason);
     }
-    Timer before = Timer.parse(carried);
     if (!before.state().equals(state)) {
-      return Timer.start(context.now(), state, reason);
+      return start(context.now(), state, reason);
     }
-    return reasonUnknown ? before : before.withReason(reason, context.now());
+    if (reasonUnknown || before.reason().equals(reason)) {
+      return before;
+    }
+    Instant due = Collections.max(List.of(before.due(), context.now().plus(NEW_REASON)));
+    return new IdleTimer(before.since(), due, state, reason);
+  }
+
+  /// @param state see [IdleCause#progress]
+  private static IdleTimer start(Instant since, String state, String reason) {
+    return new IdleTimer(since, since.plus(LIMIT), state, reason);
   }
 
   private Instant publishedSince(Verdict cause) {

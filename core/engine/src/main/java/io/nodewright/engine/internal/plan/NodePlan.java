@@ -2,13 +2,13 @@ package io.nodewright.engine.internal.plan;
 
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.internal.facts.EngineMemory;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /// The actions for one node, and its resulting status.
 ///
@@ -21,7 +21,7 @@ import java.util.SortedMap;
 /// @param started the stages that start in this reconcile
 /// @param verdicts the wait reasons of the node and its packages
 /// @param podsWanted whether the node's pods must be watched
-/// @param emittedEvents the events already emitted for problems or waits that still last
+/// @param memory what the plan passes to the next reconcile
 /// @param unremarkable whether the plan may be cached: none of the NodeWright's conditions lists
 ///   the node, and the plan depends on no pods
 /// @param changesAt when time alone can change the plan; [Instant#MAX] for never
@@ -34,6 +34,6 @@ public record NodePlan(
     List<StageJob> started,
     List<Verdict> verdicts,
     boolean podsWanted,
-    SortedMap<String, String> emittedEvents,
+    EngineMemory memory,
     boolean unremarkable,
     Instant changesAt) {}

@@ -284,7 +284,7 @@ public final class NodePlanner {
         started,
         work.verdicts(),
         podsWanted() && open,
-        postponed ? emittedBefore() : work.emittedEvents(),
+        postponed ? node.context().memory().textsOf(node.name()) : work.memory(),
         unremarkable() && work.retryAt().equals(Instant.MAX),
         work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
   }
@@ -319,10 +319,5 @@ public final class NodePlanner {
             || node.cordon().inEffect()
             || node.cordon().held()
             || !node.drain().heldBy().isEmpty());
-  }
-
-  private SortedMap<String, String> emittedBefore() {
-    // Select the keys that start with "<node name> ". In ASCII, "!" follows the space.
-    return node.context().emittedBefore().subMap(node.name() + " ", node.name() + "!");
   }
 }

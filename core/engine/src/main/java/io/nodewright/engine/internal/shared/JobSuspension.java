@@ -1,5 +1,7 @@
 package io.nodewright.engine.internal.shared;
 
+import io.nodewright.engine.internal.values.JobNotes;
+import io.nodewright.engine.internal.values.JobNotes.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,30 +18,16 @@ public record JobSuspension(int resumes, Instant since, Instant last, String man
   /// Asks the controller to look up the [#manager].
   public static final String LOOK_UP = "?";
 
-  private static final String PREFIX = "Resumed ";
-  private static final Pattern NOTE =
-      Pattern.compile(PREFIX + "(\\d{1,9}) (\\d{1,12}) (\\d{1,12}) ?(.*)");
+  
   private static final int IMMEDIATE_RESUMES = 3;
   private static final Duration MIN_BACK_OFF = Duration.ofSeconds(30);
   private static final int MAX_DOUBLINGS = 4;
 
   public static Optional<JobSuspension> of(SortedSet<String> notes) {
-    return notes.stream()
-        .map(NOTE::matcher)
-        .filter(Matcher::matches)
-        .findFirst()
-        .map(
-            note ->
-                new JobSuspension(
-                    Integer.parseInt(note.group(1)),
-                    time(note.group(2)),
-                    time(note.group(3)),
-                    note.group(4)));
+    return new JobNotes(notes).find(Kind.RESUMED).map(note -> new JobSuspension(note.number(1), note.time(2), note.time(3), note.text(4)));
   }
 
-  private static Instant time(String seconds) {
-    return Instant.ofEpochSecond(Long.parseLong(seconds));
-  }
+  
 
   public boolean backsOff() {
     return resumes >= IMMEDIATE_RESUMES;
@@ -62,17 +50,10 @@ public record JobSuspension(int resumes, Instant since, Instant last, String man
 
   /// The notes with this suspension in place of any earlier one.
   public SortedSet<String> addTo(SortedSet<String> notes) {
-    SortedSet<String> result = removeFrom(notes);
-    result.add(
-        "%s%d %d %d %s"
-            .formatted(PREFIX, resumes, since.getEpochSecond(), last.getEpochSecond(), manager)
-            .strip());
-    return result;
+    return new JobNotes(notes).with(Kind.RESUMED, resumes, since, last, manager).lines();
   }
 
   public static SortedSet<String> removeFrom(SortedSet<String> notes) {
-    SortedSet<String> result = new TreeSet<>(notes);
-    result.removeIf(note -> note.startsWith(PREFIX));
-    return result;
+    return new JobNotes(notes).without(Kind.RESUMED).lines();
   }
 }

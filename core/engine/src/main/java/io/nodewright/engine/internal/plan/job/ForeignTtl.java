@@ -3,10 +3,10 @@ package io.nodewright.engine.internal.plan.job;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.values.JobNotes;
+import io.nodewright.engine.internal.values.JobNotes.Kind;
 import io.nodewright.engine.lifecycle.JobFacts;
 import java.time.Instant;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Postpones a TTL that a webhook gave a Job, which could remove it before its result is read.
@@ -19,7 +19,7 @@ public final class ForeignTtl {
   public static void postpone(NodeContext node, NodePlanBuilder work) {
     Stream.concat(node.ownJobs().stream(), node.ownInspections().stream())
         .filter(job -> job.hasTtl() && job.unfinished() && !job.processed() && work.relevant(job))
-        .filter(job -> !job.notes().contains(Action.NoteOnJob.TTL_POSTPONED))
+        .filter(job -> !new JobNotes(job.notes()).has(Kind.TTL_POSTPONED))
         .forEach(job -> postpone(job, node.context().now(), work));
   }
 
@@ -29,9 +29,8 @@ public final class ForeignTtl {
     work.remember(topic, Long.toString(period));
     work.waitUntil(Instant.ofEpochSecond((period + 1) * RETRY_SECONDS));
     if (!work.remembered(topic, Long.toString(period))) {
-      SortedSet<String> notes = new TreeSet<>(job.notes());
-      notes.add(Action.NoteOnJob.TTL_POSTPONED);
-      work.then(new Action.NoteOnJob(job, notes));
+      work.then(
+          new Action.NoteOnJob(job, new JobNotes(job.notes()).with(Kind.TTL_POSTPONED).lines()));
     }
   }
 }

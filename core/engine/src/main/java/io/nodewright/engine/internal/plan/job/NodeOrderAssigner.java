@@ -1,6 +1,8 @@
 package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.EngineMemory;
+import io.nodewright.engine.internal.facts.EngineMemory.LastOrder;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
@@ -28,22 +30,14 @@ import java.util.function.Consumer;
 /// order.
 public final class NodeOrderAssigner {
 
-  /// The key prefix under which [Decision#emittedEvents][io.nodewright.engine.Decision] carries the
-  /// last assigned numbers to the next reconcile. The leading space avoids a clash with that map's
-  /// per-node keys.
-  private static final String LAST_ASSIGNED = " order ";
-
   private final ReconcileContext context;
   private final SortedMap<String, PackageOrderAssigner> packages = new TreeMap<>();
-  private final SortedMap<String, String> lastAssigned = new TreeMap<>();
+  private final EngineMemory.Builder lastAssigned = new EngineMemory.Builder();
 
   public NodeOrderAssigner(ReconcileContext context) {
     this.context = context;
     for (String name : context.packages().keySet()) {
-      String before = context.emittedBefore().get(LAST_ASSIGNED + name);
-      if (before != null) {
-        lastAssigned.put(LAST_ASSIGNED + name, before);
-      }
+      context.memory().lastOrder(name).ifPresent(last -> lastAssigned.putLastOrder(name, last));
     }
   }
 
@@ -85,9 +79,8 @@ public final class NodeOrderAssigner {
       case PackageOrderAssigner.Result.Assigned(NodeOrder assigned, List<Action> before) -> {
         before.forEach(work::first);
         if (!assigned.equals(node.rollout().orders().get(spec.name()))) {
-          lastAssigned.put(
-              LAST_ASSIGNED + spec.name(),
-              assigned.rollout() + " " + assigned.number() + " " + node.name());
+          lastAssigned.putLastOrder(
+              spec.name(), new LastOrder(assigned.rollout(), assigned.number(), node.name()));
         }
         work.put(work.rollout().withOrder(spec.name(), assigned));
         return OptionalInt.of(assigned.number());
@@ -98,17 +91,16 @@ public final class NodeOrderAssigner {
   /// The last order number that an earlier reconcile assigned, or -1 if the cached Nodes already
   /// show it.
   private NodeOrder lastAssigned(PackageSpec spec) {
-    String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
+    LastOrder last = context.memory().lastOrder(spec.name()).orElse(new LastOrder(0, -1, ""));
     boolean uncertain =
-        !context.snapshot().nodes().containsKey(parts[2])
+        !context.snapshot().nodes().containsKey(last.node())
             || context.snapshot().busyNodes().containsValue(context.name());
-    return new NodeOrder(
-        "", Integer.parseInt(parts[0]), uncertain ? Integer.parseInt(parts[1]) : -1);
+    return new NodeOrder("", last.rollout(), uncertain ? last.number() : -1);
   }
 
   /// The last assigned numbers, so that the next reconcile does not reuse one that is in flight.
-  public SortedMap<String, String> carriedOver() {
-    return lastAssigned;
+  public EngineMemory carriedOver() {
+    return lastAssigned.build();
   }
 
   /// Once a node has a Job with order number 0, confirms its [FirstNodeClaim] on the package's

@@ -5,6 +5,8 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PodEviction;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.values.JobNotes;
+import io.nodewright.engine.internal.values.JobNotes.Kind;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /// Emits events for package pods that are rejected or cannot start. An annotation on the Job lists
 /// the problems already reported, so that each is reported only once.
@@ -23,8 +24,6 @@ public final class StuckPods {
 
   /// How long a Job may have no pod before that is reported.
   static final Duration NO_POD_TIMEOUT = Duration.ofMinutes(2);
-
-  private static final String POD_REJECTED = "PodRejected";
 
   private final NodeContext node;
   private final NodePlanBuilder work;
@@ -43,7 +42,8 @@ public final class StuckPods {
     Optional<SortedSet<String>> agentStart = JobFate.notesToStore(job);
     if (eviction.isPresent()) {
       work.then(new Action.NoteOnJob(job, eviction.get().addTo(job.notes())));
-    } else if (evidence.stuck() && !job.notes().contains(noteKey(evidence))) {
+    } else if (evidence.stuck()
+        && !new JobNotes(job.notes()).has(kind(evidence), evidence.inTrouble())) {
       pods.cannotStart(evidence);
     } else if (agentStart.isPresent()) {
       work.then(new Action.NoteOnJob(job, agentStart.get()));
@@ -93,21 +93,23 @@ public final class StuckPods {
         && PodRejection.of(job.notes()).filter(each -> !each.message().isEmpty()).isEmpty();
   }
 
-  private static String noteKey(Evidence evidence) {
-    return (evidence.pullFailure() ? "ImagePullFailed " : "ContainerNotStarted ")
-        + evidence.inTrouble();
+  private static Kind kind(Evidence evidence) {
+    return evidence.pullFailure() ? Kind.IMAGE_PULL_FAILED : Kind.CONTAINER_NOT_STARTED;
   }
 
   private void cannotStart(Evidence evidence) {
     work.emit(
         evidence.pullFailure() ? EventType.IMAGE_PULL_FAILED : EventType.CONTAINER_NOT_STARTED,
         note(evidence.cause()));
-    addNote(noteKey(evidence));
+    JobNotes notes = new JobNotes(JobFate.notesToStore(job).orElse(job.notes()));
+    // After the event, so that a crash cannot lose the event.
+    work.then(new Action.NoteOnJob(job, notes.plus(kind(evidence), evidence.inTrouble()).lines()));
   }
 
   private void reportNoPod() {
-    SortedSet<String> notes = new PodRejection(node.context().now(), "").addTo(job.notes());
-    if (!replacesEvictedPod(job) && notes.add(POD_REJECTED)) {
+    JobNotes notes = new JobNotes(new PodRejection(node.context().now(), "").addTo(job.notes()));
+    if (!replacesEvictedPod(job) && !notes.has(Kind.POD_REJECTED)) {
+      notes = notes.with(Kind.POD_REJECTED);
       work.emit(
           EventType.POD_REJECTED,
           note(
@@ -117,13 +119,7 @@ public final class StuckPods {
                           Duration.between(job.activeSince(), node.context().now()).toSeconds())
                   + " the Job"));
     }
-    work.then(new Action.NoteOnJob(job, notes));
-  }
-
-  private void addNote(String noteKey) {
-    SortedSet<String> told = new TreeSet<>(JobFate.notesToStore(job).orElse(job.notes()));
-    told.add(noteKey);
-    work.then(new Action.NoteOnJob(job, told)); // after the event, so a crash cannot lose the event
+    work.then(new Action.NoteOnJob(job, notes.lines()));
   }
 
   private String note(String what) {

@@ -4,6 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.internal.facts.EngineMemory;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -47,7 +48,7 @@ public final class NodePlanBuilder {
   private final List<Action> first = new ArrayList<>();
   private final List<Action> afterPatch = new ArrayList<>();
   private final List<Action> last = new ArrayList<>();
-  private final SortedMap<String, String> emittedEvents = new TreeMap<>();
+  private final EngineMemory.Builder memory = new EngineMemory.Builder();
   private final List<Verdict> verdicts = new ArrayList<>();
 
   /// What the node patch does with the package records in `nodeState_<name>`.
@@ -258,7 +259,7 @@ public final class NodePlanBuilder {
 
   /// Passes `text` to the next reconcile, in memory.
   public void remember(String topic, String text) {
-    emittedEvents.put(node.name() + " " + topic, text);
+    memory.putText(node.name(), topic, text);
   }
 
   /// Whether the previous reconcile passed this text.
@@ -268,7 +269,7 @@ public final class NodePlanBuilder {
 
   /// The text that the previous reconcile passed, if any.
   public Optional<String> recall(String topic) {
-    return Optional.ofNullable(node.context().emittedBefore().get(node.name() + " " + topic));
+    return node.context().memory().text(node.name(), topic);
   }
 
   /// Emits an event once the patch is stored.
@@ -281,9 +282,9 @@ public final class NodePlanBuilder {
     afterPatch.addAll(node.events(type, stage.word(), note));
   }
 
-  /// The situations passed to [#emitOnChange], by node and topic.
-  public SortedMap<String, String> emittedEvents() {
-    return Collections.unmodifiableSortedMap(emittedEvents);
+  /// What was passed to [#remember].
+  public EngineMemory memory() {
+    return memory.build();
   }
 
   public void report(
