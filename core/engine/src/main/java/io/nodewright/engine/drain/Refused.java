@@ -1,5 +1,6 @@
 package io.nodewright.engine.drain;
 
+import io.nodewright.engine.internal.values.BackOff;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -9,7 +10,7 @@ import java.time.Instant;
 /// @param attempts consecutive attempts with this result, from 1
 public record Refused(
     PodRef pod, String nodeWright, String message, Instant at, BlockReason reason, int attempts) {
-  private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+  private static final BackOff BACK_OFF = new BackOff(Duration.ofSeconds(1), Duration.ofMinutes(5));
   private static final Duration RECREATED_PAUSE = Duration.ofMinutes(30);
 
   /// A denial by a PodDisruptionBudget.
@@ -30,8 +31,7 @@ public record Refused(
           UNMANAGED_POD,
           EMPTY_DIR_DATA ->
           at.plusSeconds(Math.clamp(attempts / 2, 5, DrainStep.PAUSE.toSeconds()));
-      case EVICTION_FAILED ->
-          at.plusSeconds(Math.min(1L << Math.min(attempts, 30), MAX_BACKOFF.toSeconds()));
+      case EVICTION_FAILED -> at.plus(BACK_OFF.after(attempts));
       case POD_RECREATED -> at.plus(RECREATED_PAUSE);
     };
   }

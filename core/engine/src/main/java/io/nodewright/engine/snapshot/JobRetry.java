@@ -1,5 +1,6 @@
 package io.nodewright.engine.snapshot;
 
+import io.nodewright.engine.internal.values.BackOff;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -15,8 +16,8 @@ public record JobRetry(
   /// A rerun, an edit or a restart of the operator can each cause one.
   private static final int IMMEDIATE_RETRIES = 3;
 
-  private static final Duration MIN_BACK_OFF = Duration.ofSeconds(10);
-  private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
+  private static final BackOff BACK_OFF =
+      new BackOff(Duration.ofSeconds(10), Duration.ofMinutes(5));
   private static final Duration FULL_AFTER = Duration.ofMinutes(1);
 
   /// Their back-offs add up to [#FULL_AFTER]. Time alone would also count a pause.
@@ -32,12 +33,7 @@ public record JobRetry(
 
   /// When the next Job may be created.
   public Instant retryAt() {
-    return backsOff()
-        ? last.plusSeconds(
-            Math.min(
-                MAX_BACK_OFF.toSeconds(),
-                MIN_BACK_OFF.toSeconds() << Math.min(doublings(), Short.SIZE)))
-        : Instant.EPOCH;
+    return backsOff() ? last.plus(BACK_OFF.after(doublings())) : Instant.EPOCH;
   }
 
   private int doublings() {

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.facts;
 
+import io.nodewright.engine.internal.values.BackOff;
 import io.nodewright.engine.snapshot.CordonRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,10 +10,10 @@ import java.util.List;
 /// Paces the operator against something that keeps lifting its cordon.
 public record ContestedCordon(CordonRecord record, Instant now) {
   private static final int IMMEDIATE_RESTORES = 3;
-  private static final Duration MIN_BACK_OFF = Duration.ofSeconds(10);
-  private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
+  private static final BackOff BACK_OFF =
+      new BackOff(Duration.ofSeconds(10), Duration.ofMinutes(5));
   private static final Duration MIN_PROOF = Duration.ofMinutes(1);
-  private static final Duration FORGOTTEN_AFTER = MAX_BACK_OFF.multipliedBy(2);
+  private static final Duration FORGOTTEN_AFTER = BACK_OFF.max().multipliedBy(2);
 
   public static ContestedCordon of(NodeContext node) {
     return new ContestedCordon(node.rollout().drain().cordon(), node.context().now());
@@ -29,8 +30,7 @@ public record ContestedCordon(CordonRecord record, Instant now) {
     if (doublings < 0) {
       return Instant.EPOCH;
     }
-    Duration backOff = MIN_BACK_OFF.multipliedBy(1L << Math.min(doublings, Byte.SIZE));
-    return record.restored().plus(Collections.min(List.of(backOff, MAX_BACK_OFF)));
+    return record.restored().plus(BACK_OFF.after(doublings));
   }
 
   /// Whether the cordon has yet to show that it lasts. Until then, evicted pods would come back.

@@ -1,14 +1,12 @@
 package io.nodewright.engine.internal.shared;
 
+import io.nodewright.engine.internal.values.BackOff;
 import io.nodewright.engine.internal.values.JobNotes;
 import io.nodewright.engine.internal.values.JobNotes.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// How often the operator has resumed a Job lately. It is stored in [JobFacts#notes].
 ///
@@ -18,26 +16,22 @@ public record JobSuspension(int resumes, Instant since, Instant last, String man
   /// Asks the controller to look up the [#manager].
   public static final String LOOK_UP = "?";
 
-  
   private static final int IMMEDIATE_RESUMES = 3;
-  private static final Duration MIN_BACK_OFF = Duration.ofSeconds(30);
-  private static final int MAX_DOUBLINGS = 4;
+  private static final BackOff BACK_OFF =
+      new BackOff(Duration.ofSeconds(30), Duration.ofMinutes(8));
 
   public static Optional<JobSuspension> of(SortedSet<String> notes) {
-    return new JobNotes(notes).find(Kind.RESUMED).map(note -> new JobSuspension(note.number(1), note.time(2), note.time(3), note.text(4)));
+    return new JobNotes(notes)
+        .find(Kind.RESUMED)
+        .map(note -> new JobSuspension(note.number(1), note.time(2), note.time(3), note.text(4)));
   }
-
-  
 
   public boolean backsOff() {
     return resumes >= IMMEDIATE_RESUMES;
   }
 
   public Instant retryAt() {
-    return backsOff()
-        ? last.plus(
-            MIN_BACK_OFF.multipliedBy(1L << Math.min(resumes - IMMEDIATE_RESUMES, MAX_DOUBLINGS)))
-        : Instant.EPOCH;
+    return backsOff() ? last.plus(BACK_OFF.after(resumes - IMMEDIATE_RESUMES)) : Instant.EPOCH;
   }
 
   public JobSuspension resumedAt(Instant now) {
