@@ -11,12 +11,18 @@ import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
+import io.nodewright.oci.image.MediaTypes;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.sandbox.LocalRegistry;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +177,7 @@ class AuthoringTest {
   void buildAndPush() throws IOException {
     Path demo = initDemo();
     Path image = folder.resolve("image");
-    try (FakeRegistry registry = new FakeRegistry("writer", "open-sesame")) {
+    try (LocalRegistry registry = LocalRegistry.start(folder)) {
       Map<String, String> environment = loggedIn(registry);
       String name = registry.address() + "/team/demo:1.0.0";
       CommandResult built =
@@ -193,7 +199,7 @@ class AuthoringTest {
           new CommandResult(0, "%s@%s (3 blobs uploaded)\n".formatted(name, digest), ""), pushed);
       assertEquals(
           Files.readString(image.resolve("blobs").resolve(digest.replace(':', '/'))),
-          registry.content("team/demo", "1.0.0"));
+          manifest(registry, "team/demo", "1.0.0"));
       assertEquals(
           "%s@%s (0 blobs uploaded)\n".formatted(name, digest),
           CommandResult.of(environment, "package", "push", image.toString(), name).out());
@@ -209,7 +215,7 @@ class AuthoringTest {
   void buildOnRegistryBase() throws IOException {
     Path demo = initDemo();
     Path base = folder.resolve("base");
-    try (FakeRegistry registry = new FakeRegistry("writer", "open-sesame")) {
+    try (LocalRegistry registry = LocalRegistry.start(folder)) {
       Map<String, String> environment = loggedIn(registry);
       String name = registry.address() + "/bases/shell:1";
       writeBase(base);
@@ -230,10 +236,25 @@ class AuthoringTest {
     }
   }
 
+  private static String manifest(LocalRegistry registry, String repository, String tag) {
+    URI uri =
+        URI.create("http://%s/v2/%s/manifests/%s".formatted(registry.address(), repository, tag));
+    HttpRequest request =
+        HttpRequest.newBuilder(uri)
+            .headers("Authorization", "Basic " + LocalRegistry.LOGIN, "Accept", MediaTypes.MANIFEST)
+            .build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client.sendAsync(request, BodyHandlers.ofString()).join().body();
+    }
+  }
+
   /// Writes a Docker config as `docker login` would, and returns the environment that selects it.
-  private Map<String, String> loggedIn(FakeRegistry registry) throws IOException {
+  private Map<String, String> loggedIn(LocalRegistry registry) throws IOException {
     Path docker = Files.createDirectories(folder.resolve("docker"));
-    Files.writeString(docker.resolve("config.json"), registry.credentials());
+    Files.writeString(
+        docker.resolve("config.json"),
+        "{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}"
+            .formatted(registry.address(), LocalRegistry.LOGIN));
     return Map.of("DOCKER_CONFIG", docker.toString());
   }
 

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.nodewright.sandbox.LocalRegistry;
 import io.nodewright.sandbox.binaries.DebianPackages;
-import io.nodewright.sandbox.controlplane.FreePorts;
-import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,9 +16,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
@@ -30,8 +26,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/// Debian's `docker-registry`, behind a proxy that imitates hosted registries: it requires a token,
-/// creates a repository only when a push token is requested, and has immutable tags.
+/// A [LocalRegistry] behind a proxy that imitates hosted registries: it requires a token, creates a
+/// repository only when a push token is requested, and has immutable tags.
 final class HostedRegistry implements AutoCloseable {
   static final String PASSWORD = "open-sesame";
   static final String TOKEN = "issued-token";
@@ -49,35 +45,12 @@ final class HostedRegistry implements AutoCloseable {
   private final Set<String> repositories = ConcurrentHashMap.newKeySet();
   private final Set<String> tags = ConcurrentHashMap.newKeySet();
   private final AtomicInteger requests = new AtomicInteger();
-  private final String backend = "127.0.0.1:" + FreePorts.reserve();
+  private final LocalRegistry backend;
   private final HttpServer proxy;
-  private final Process process;
 
   HostedRegistry(Path folder) throws IOException {
     assumeTrue(DebianPackages.available(), "needs apt, for docker-registry and skopeo");
-    Path config =
-        Files.writeString(
-            folder.resolve("registry.yaml"),
-            "{version: 0.1, storage: {inmemory: {}}, http: {addr: '%s', relativeurls: true}}"
-                .formatted(backend));
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            DebianPackages.program("docker-registry").toString(), "serve", config.toString());
-    builder.environment().clear();
-    process =
-        ChildProcesses.start(
-            builder
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("registry.log").toFile()));
-    HttpRequest ping = HttpRequest.newBuilder(URI.create("http://" + backend + "/v2/")).build();
-    Await.until(
-        "the registry answers",
-        Duration.ofMinutes(1),
-        () ->
-            client
-                .sendAsync(ping, BodyHandlers.discarding())
-                .handle((_, failure) -> failure == null)
-                .join());
+    backend = LocalRegistry.behindProxy(folder);
     proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     proxy.createContext("/", this::serve);
     proxy.start();
@@ -89,7 +62,7 @@ final class HostedRegistry implements AutoCloseable {
 
   /// The registry itself, which needs no login.
   String backend() {
-    return backend;
+    return backend.address();
   }
 
   int requests() {
@@ -168,7 +141,7 @@ final class HostedRegistry implements AutoCloseable {
       tags.add(call);
     }
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://" + backend + exchange.getRequestURI()))
+        HttpRequest.newBuilder(URI.create("http://" + backend() + exchange.getRequestURI()))
             .method(exchange.getRequestMethod(), BodyPublishers.ofByteArray(body));
     for (String name : List.of("Accept", "Content-Type")) {
       exchange
@@ -202,6 +175,6 @@ final class HostedRegistry implements AutoCloseable {
   public void close() {
     proxy.stop(0);
     client.close();
-    process.destroyForcibly().onExit().join();
+    backend.close();
   }
 }

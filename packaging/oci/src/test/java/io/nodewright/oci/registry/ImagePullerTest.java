@@ -9,6 +9,7 @@ import io.nodewright.oci.image.Descriptor;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.sandbox.LocalRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagePullerTest {
+
+  private static final Credentials WRITER =
+      new Credentials(LocalRegistry.USER, LocalRegistry.PASSWORD);
   @TempDir static Path folder;
   private LocalRegistry registry;
 
@@ -106,7 +110,7 @@ class ImagePullerTest {
   }
 
   private ImagePuller pull(String name, String reference) {
-    return new ImagePuller(name(name, reference), false, LocalRegistry.WRITER);
+    return new ImagePuller(name(name, reference), false, WRITER);
   }
 
   private ImageReference name(String name, String reference) {
@@ -121,7 +125,7 @@ class ImagePullerTest {
 
   private void push(String name, List<ImageLayout> images) throws IOException {
     Registry bases = Registry.parse(registry.address() + "/bases", false);
-    new ImagePusher(bases, name, LocalRegistry.WRITER).images(images, "1");
+    new ImagePusher(bases, name, WRITER).images(images, "1");
   }
 
   private static Path into() throws IOException {

@@ -9,6 +9,7 @@ import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.image.MediaTypes;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.sandbox.LocalRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagePusherTest {
+
+  private static final Credentials WRITER =
+      new Credentials(LocalRegistry.USER, LocalRegistry.PASSWORD);
   private static final JsonMapper JSON = new JsonMapper();
 
   @TempDir static Path folder;
@@ -47,7 +51,7 @@ class ImagePusherTest {
   @DisplayName("a pushed image is available by tag and by digest")
   void pushed() throws IOException {
     ImageLayout image = image("pushed", "amd64");
-    ImagePusher push = push("pushed", LocalRegistry.WRITER);
+    ImagePusher push = push("pushed", WRITER);
     String digest = push.images(List.of(image), "1.2.3");
     assertEquals(image.manifest().digest(), digest);
     byte[] built = Files.readAllBytes(image.blob(digest));
@@ -64,8 +68,8 @@ class ImagePusherTest {
   @DisplayName("a second push uploads nothing")
   void again() throws IOException {
     ImageLayout image = image("again", "amd64");
-    push("again", LocalRegistry.WRITER).images(List.of(image), "1");
-    ImagePusher second = push("again", LocalRegistry.WRITER);
+    push("again", WRITER).images(List.of(image), "1");
+    ImagePusher second = push("again", WRITER);
     second.images(List.of(image), "1");
     assertEquals(0, second.uploads());
   }
@@ -74,7 +78,7 @@ class ImagePusherTest {
   @DisplayName("images for two architectures are pushed under one tag")
   void severalKinds() throws IOException {
     List<ImageLayout> both = List.of(image("both", "amd64"), image("both", "arm64"));
-    push("both", LocalRegistry.WRITER).images(both, "1");
+    push("both", WRITER).images(both, "1");
     JsonNode index = tree("both", "1", MediaTypes.INDEX);
     assertEquals(2, index.path("manifests").size());
     for (int i = 0; i < both.size(); i++) {
@@ -89,7 +93,7 @@ class ImagePusherTest {
   @DisplayName("an SBOM is listed once among the image's referrers, even if pushed twice")
   void components() throws IOException {
     ImageLayout image = image("listed", "amd64");
-    ImagePusher push = push("listed", LocalRegistry.WRITER);
+    ImagePusher push = push("listed", WRITER);
     String digest = push.images(List.of(image), "1");
     Path list = Files.writeString(folder.resolve("list.json"), "{\"bomFormat\":\"CycloneDX\"}");
     push.attachSbom(image, list);
@@ -122,11 +126,7 @@ class ImagePusherTest {
 
   private RepositoryClient client(String name) {
     return new RepositoryClient(
-        Registry.parse(registry.address() + "/team", false),
-        name,
-        LocalRegistry.WRITER,
-        Access.PULL,
-        Map.of());
+        Registry.parse(registry.address() + "/team", false), name, WRITER, Access.PULL, Map.of());
   }
 
   private byte[] bytes(String name, String reference, String type) throws IOException {
