@@ -2,7 +2,10 @@ package io.nodewright.cli.explain;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.engine.drain.BlockReason;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Verdict;
+import java.util.stream.Stream;
 
 /// Suggests a kubectl command that shows more about a wait reason.
 public final class KubectlSuggestion {
@@ -55,7 +58,10 @@ public final class KubectlSuggestion {
               ? resource
               : "kubectl get jobs,pods -A -L %s -l %s=%s"
                   .formatted(Keys.STAGE, Keys.NODE, Names.labelValue(node));
-      case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";
+      case DRAIN_BLOCKED ->
+          blockedByBudget(verdict)
+              ? "kubectl get poddisruptionbudgets -A"
+              : "kubectl get pods -A --field-selector spec.nodeName=" + node;
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
       case WAITS_FOR_TAINT, NODE_NOT_READY ->
@@ -74,5 +80,12 @@ public final class KubectlSuggestion {
             case PROGRESS, STAGE, SCHEDULING, SPEC, NODE -> resource;
           };
     };
+  }
+
+  private static boolean blockedByBudget(Verdict verdict) {
+    return Stream.of(BlockReason.values())
+        .filter(BlockReason::ofBudget)
+        .map(Remedies::ofBlocker)
+        .anyMatch(verdict.remedy()::equals);
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.shared;
 
+import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.status.Verdict;
@@ -73,5 +74,24 @@ public final class Remedies {
   private static String rerun(String nodeWright, String packageName, String node) {
     return PLUGIN
         + "package rerun %s --nodewright %s --node %s".formatted(packageName, nodeWright, node);
+  }
+
+  /// The remedy of a blocked drain. None advises deleting a pod that may be migrating.
+  public static String ofBlocker(BlockReason reason) {
+    return switch (reason) {
+      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
+      case BUDGET_SYNC_FAILED ->
+          "give the PodDisruptionBudget an integer minAvailable, which works for pods of any owner";
+      case BUDGET_POD_NOT_READY ->
+          "repair the pod, or set unhealthyPodEvictionPolicy: AlwaysAllow in the PodDisruptionBudget";
+      case BUDGET_OTHER_REBOOT -> "wait until the other nodes are back";
+      case EVICTION_DEFERRED ->
+          "wait, because the pod may be leaving by itself; if this lasts and a webhook is named, ask its owner";
+      case EVICTION_FAILED ->
+          "fix the cause of the error; if a webhook is named, it may be moving the pod, so ask its owner";
+      case POD_RECREATED ->
+          "remove nodeName from the workload, stop what creates the pods, or let them tolerate node.kubernetes.io/unschedulable";
+      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
+    };
   }
 }

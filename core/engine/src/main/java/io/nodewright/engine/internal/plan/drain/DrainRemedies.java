@@ -5,6 +5,7 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.internal.shared.Remedies;
 import java.util.List;
 
 /// What a user can do about a drain. None advises deleting a pod that may be migrating or shutting
@@ -13,24 +14,6 @@ final class DrainRemedies {
 
   private DrainRemedies() {}
 
-  static String of(BlockReason reason) {
-    return switch (reason) {
-      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
-      case BUDGET_SYNC_FAILED ->
-          "give the PodDisruptionBudget an integer minAvailable, which works for pods of any owner";
-      case BUDGET_POD_NOT_READY ->
-          "repair the pod, or set unhealthyPodEvictionPolicy: AlwaysAllow in the PodDisruptionBudget";
-      case BUDGET_OTHER_REBOOT -> "wait until the other nodes are back";
-      case EVICTION_DEFERRED ->
-          "wait, because the pod may be leaving by itself; if this lasts and a webhook is named, ask its owner";
-      case EVICTION_FAILED ->
-          "fix the cause of the error; if a webhook is named, it may be moving the pod, so ask its owner";
-      case POD_RECREATED ->
-          "remove nodeName from the workload, stop what creates the pods, or let them tolerate node.kubernetes.io/unschedulable";
-      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
-    };
-  }
-
   static String ofTimeout(boolean anyShuttingDown, boolean anyStuck, List<DrainBlocker> by) {
     List<BlockReason> reasons = by.stream().map(DrainBlocker::reason).toList();
     String first;
@@ -38,7 +21,7 @@ final class DrainRemedies {
       first = "wait for the pods that are leaving, or";
     } else if (reasons.contains(BlockReason.EVICTION_FAILED)) {
       // A webhook may be moving the pod's work, whichever status code it answers with.
-      first = of(BlockReason.EVICTION_FAILED) + ". Then";
+      first = Remedies.ofBlocker(BlockReason.EVICTION_FAILED) + ". Then";
     } else if (anyStuck) {
       first = "check why the pod is stuck in Terminating, or";
     } else {

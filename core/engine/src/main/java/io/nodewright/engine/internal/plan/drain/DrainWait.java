@@ -14,6 +14,7 @@ import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.facts.DisruptionLabels;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
@@ -188,7 +189,7 @@ public final class DrainWait {
         since,
         by.stream().allMatch(each -> node.drain().operatorPods().stream().anyMatch(each::isOf))
             ? "none is needed; the drain waits at most two minutes for the operator's own pod"
-            : DrainRemedies.of(by.getFirst().reason()));
+            : Remedies.ofBlocker(by.getFirst().reason()));
   }
 
   private Optional<PodView> stuckPod() {
