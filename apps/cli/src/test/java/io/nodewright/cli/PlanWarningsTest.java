@@ -146,6 +146,27 @@ class PlanWarningsTest {
         plan().warnings());
   }
 
+  @Test
+  void aControlPlanePodThatIsNotReadyBlocksTheOtherMember() throws IOException {
+    cluster.pages(
+        "GET /api/v1/pods",
+        List.of(
+            json(
+                """
+                metadata:
+                  {name: etcd-cp2, namespace: kube-system, uid: u, labels: {tier: control-plane},
+                   annotations: {kubernetes.io/config.mirror: x}}
+                spec: {nodeName: cp2}
+                status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
+                """)));
+    add("NodeWright", "boot", REBOOT + ", rollout: {taintPendingNodes: true}");
+    add("MaintenancePolicy", "all", "maxUnavailable: 1");
+
+    assertLinesMatch(
+        List.of(".*pod kube-system/etcd-cp2 is not Ready.*"),
+        plan().blockers().stream().map(Plan.WaitCause::message).toList());
+  }
+
   /// Adds an object to the input and returns it.
   private String add(String kind, String name, String spec) {
     input.add(

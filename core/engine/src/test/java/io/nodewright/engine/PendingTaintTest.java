@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.nodewright.engine.internal.shared.PendingTaint;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.PodsSeen;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -122,5 +124,22 @@ class PendingTaintTest extends MaintenancePolicyFixture {
 
     fleet.wait(Duration.ofMinutes(2));
     assertTainted();
+  }
+
+  @Test
+  void aForecastGetsTheSameActions() {
+    FleetSnapshot real =
+        fleet.nodeWright(tainting()).settle().node(Fixtures.aNode("n5")).snapshot();
+    PodsSeen pods = real.pods();
+    FleetSnapshot forecast =
+        real.toBuilder()
+            .pods(
+                new PodsSeen(
+                    pods.onNodes(), pods.guarded(), pods.refused(), pods.workloads(), true))
+            .build();
+
+    assertEquals(
+        new Engine().decide(real, "nw", fleet.now()).nodes(),
+        new Engine().decide(forecast, "nw", fleet.now()).nodes());
   }
 }

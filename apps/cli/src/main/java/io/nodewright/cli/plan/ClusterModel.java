@@ -54,7 +54,7 @@ record ClusterModel(
     return new FleetSnapshot(
         settings,
         nodes.visible(),
-        nodeWrightViews,
+        nodeWrights.withoutPendingTaints(nodeWrightViews),
         policies.all(),
         jobs.all(),
         configMaps.all(),

@@ -3,14 +3,22 @@ package io.nodewright.cli.plan;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.NodeWrightViewBuilder;
 import io.nodewright.engine.status.PublishedStatus;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 final class NodeWrightModel {
   private final SnapshotCachingMap<NodeWrightView> views = new SnapshotCachingMap<>();
+
+  /// Reuses each copy, so that the engine's caches recognize it.
+  private final Map<NodeWrightSpec, NodeWrightSpec> untainting = new HashMap<>();
 
   void add(NodeWrightView view) {
     views.put(view.name(), view);
@@ -18,6 +26,39 @@ final class NodeWrightModel {
 
   SortedMap<String, NodeWrightView> all() {
     return views.all();
+  }
+
+  /// Turns `taintPendingNodes` off. A forecast schedules no pods, so the taint would only cost a
+  /// patch of every node.
+  SortedMap<String, NodeWrightView> withoutPendingTaints(SortedMap<String, NodeWrightView> all) {
+    if (all.values().stream().noneMatch(view -> view.spec().rollout().taintPendingNodes())) {
+      return all;
+    }
+    SortedMap<String, NodeWrightView> copy = new TreeMap<>(all);
+    copy.replaceAll(
+        (_, view) ->
+            view.spec().rollout().taintPendingNodes()
+                ? view.toBuilder()
+                    .spec(
+                        untainting.computeIfAbsent(
+                            view.spec(), NodeWrightModel::withoutPendingTaint))
+                    .build()
+                : view);
+    return copy;
+  }
+
+  private static NodeWrightSpec withoutPendingTaint(NodeWrightSpec spec) {
+    RolloutSettings old = spec.rollout();
+    return spec.toBuilder()
+        .rollout(
+            new RolloutSettings(
+                old.pauseAt(),
+                old.onFailure(),
+                old.historyLimit(),
+                old.preflight(),
+                old.scheduling(),
+                false))
+        .build();
   }
 
   NodeWrightView get(String name) {

@@ -11,6 +11,7 @@ import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.ForecastWording;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -140,9 +141,12 @@ public final class ApprovalCheck implements AdmissionCheck {
                 progress.ofRepairs() ? "the repair of drift from " : "",
                 context.revision().number(),
                 progress.canaries(),
-                progress.healthy().isEmpty() || context.snapshot().pods().forecast()
+                progress.healthy().isEmpty()
                     ? ""
-                    : " (healthy: " + Texts.some(progress.healthy()) + ")",
+                    : ForecastWording.choose(
+                        context.snapshot(),
+                        " (healthy: " + Texts.some(progress.healthy()) + ")",
+                        ""),
                 progress.doubt().isEmpty() ? "" : ", but " + progress.doubt()),
         remedy(scope, progress));
   }

@@ -1,9 +1,10 @@
 package io.nodewright.engine.internal.maintenance;
 
-import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.facts.ForecastWording;
 import io.nodewright.engine.internal.shared.Unavailability;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
@@ -80,11 +81,20 @@ record PolicyMessages(
   }
 
   Held controlPlanePods(List<PodView> unready) {
-List<String> members = unready.stream().map(pod -> "%s (pod %s/%s is not Ready)".formatted(pod.node(), pod.ref().namespace(), pod.ref().name())).toList();
-return held(Reason.MAINTENANCE_CONTROL_PLANE, "allows one control-plane node at a time, and waits for " + Texts.some(members), "wait for that pod to become Ready, or repair it");
-}
+    List<String> members =
+        unready.stream()
+            .map(
+                pod ->
+                    "%s (pod %s/%s is not Ready)"
+                        .formatted(pod.node(), pod.ref().namespace(), pod.ref().name()))
+            .toList();
+    return held(
+        Reason.MAINTENANCE_CONTROL_PLANE,
+        "allows one control-plane node at a time, and waits for " + Texts.some(members),
+        "wait for that pod to become Ready, or repair it");
+  }
 
-Held group(int size) {
+  Held group(int size) {
     return held(
         Reason.MAINTENANCE_SLOT,
         "%s; the %d nodes of this group start together once all of them fit"
@@ -129,9 +139,10 @@ Held group(int size) {
               .formatted(slot.nodeWright(), SlotLifecycle.REVOCATION.toSeconds());
       case UNHEALTHY -> slot.message();
       case SOAKING ->
-          snapshot.pods().forecast()
-              ? "soaking for " + DrainTexts.shown(policy.spec().soak())
-              : "soaking until " + SlotLifecycle.expiry(policy, slot);
+          ForecastWording.choose(
+              snapshot,
+              "soaking until " + SlotLifecycle.expiry(policy, slot),
+              "soaking for " + DrainTexts.shown(policy.spec().soak()));
       case MISSING -> "deleted during its work; counts until " + SlotLifecycle.expiry(policy, slot);
     };
   }

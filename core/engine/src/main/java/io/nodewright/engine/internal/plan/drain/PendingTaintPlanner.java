@@ -29,7 +29,6 @@ public final class PendingTaintPlanner {
         work,
         view.spec().rollout().taintPendingNodes()
             && !view.deleting()
-            && !node.context().snapshot().pods().forecast()
             && !node.cordon().held()
             && !work.staysUnschedulable()
             && DisruptiveWork.upcoming(node)
