@@ -193,6 +193,22 @@ class RefusedStartTest extends MaintenancePolicyFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void theHoldOutlivesBothTheNodeAndTheStatusUntilAPersonActs(boolean edit) {
+    fleet.nodeWright(oneByOne()).settle();
+    refusePods(10);
+    fleet.deleteNode("n1").restartOperator().loseStatus("nw");
+    assertCordoned();
+    assertHeld("node n1 was drained");
+
+    fleet
+        .edit("nw", edit ? rebooting("nw").budget(new Budget.Count(2)) : oneByOne().paused())
+        .settle();
+    fleet.edit("nw", oneByOne()).runToCompletion();
+    assertComplete("3/3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void aRefusedRepairIsStillDue(boolean library) {
     Fixtures.PackageBuilder app = app("1.0.0", "a").recheck(HOUR).repairing();
     Fixtures.NodeWrightBuilder spec = undoable(library ? app.fromLibrary() : app);

@@ -46,7 +46,9 @@ final class RevisionStateAnnotation {
         json.path("cause").stringValue(""),
         attempts(json.path("attempts")),
         new RolloutSelector(
-            selector(json.path("selector")), json.path("widened").booleanValue(false)));
+            selector(json.path("selector")), json.path("widened").booleanValue(false)),
+        json.path("startRefused").path("cause").stringValue(""),
+        json.path("startRefused").path("generation").longValue(0));
   }
 
   private static Instant time(JsonNode json) {
@@ -69,6 +71,11 @@ final class RevisionStateAnnotation {
     }
     if (state.selector().widened()) {
       json.put("widened", true);
+    }
+    if (!state.refusal().isEmpty()) {
+      json.putObject("startRefused")
+          .put("cause", state.refusal())
+          .put("generation", state.refusalGeneration());
     }
     return json.put("result", state.result().word())
         .put("nodes", state.nodes())

@@ -32,6 +32,8 @@ class RevisionStateAnnotationTest {
         RevisionState.NONE.toBuilder()
             .attempts(new AttemptLog("abc", entries, new AttemptLog.Canaries(time, 3, true), time))
             .selector(new RolloutSelector(selector, true))
+            .refusal("no quota")
+            .refusalGeneration(7)
             .build();
 
     assertEquals(state, RevisionStateAnnotation.read(RevisionStateAnnotation.write(state)));

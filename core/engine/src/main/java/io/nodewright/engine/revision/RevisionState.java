@@ -14,6 +14,8 @@ import java.time.Instant;
 /// @param baseline as a rollback, this rollout undoes the revisions with a higher `sequence`
 /// @param approved the last `pauseAt` step that was approved; empty for none
 /// @param cause why the operator rolled it back; otherwise empty
+/// @param refusal why `StartRefused` holds the rollout; otherwise empty
+/// @param refusalGeneration the generation of the NodeWright that `refusal` holds
 public record RevisionState(
     int sequence,
     Instant started,
@@ -26,7 +28,40 @@ public record RevisionState(
     String approved,
     String cause,
     AttemptLog attempts,
-    RolloutSelector selector) {
+    RolloutSelector selector,
+    String refusal,
+    long refusalGeneration) {
+
+  /// A rollout that no refused start holds.
+  public RevisionState(
+      int sequence,
+      Instant started,
+      Instant ended,
+      Result result,
+      int nodes,
+      int failedNodes,
+      int completed,
+      int baseline,
+      String approved,
+      String cause,
+      AttemptLog attempts,
+      RolloutSelector selector) {
+    this(
+        sequence,
+        started,
+        ended,
+        result,
+        nodes,
+        failedNodes,
+        completed,
+        baseline,
+        approved,
+        cause,
+        attempts,
+        selector,
+        "",
+        0);
+  }
 
   /// A rollout to all nodes, without open attempts.
   public RevisionState(

@@ -21,6 +21,8 @@ public class RevisionStateBuilder {
   private String cause;
   private AttemptLog attempts;
   private RolloutSelector selector;
+  private String refusal;
+  private long refusalGeneration;
 
   private RevisionStateBuilder(RevisionState from) {
     sequence = from.sequence();
@@ -35,6 +37,8 @@ public class RevisionStateBuilder {
     cause = from.cause();
     attempts = from.attempts();
     selector = from.selector();
+    refusal = from.refusal();
+    refusalGeneration = from.refusalGeneration();
   }
 
   public static RevisionStateBuilder builder() {
@@ -76,7 +80,9 @@ public class RevisionStateBuilder {
         Map.entry("approved", state.approved()),
         Map.entry("cause", state.cause()),
         Map.entry("attempts", state.attempts()),
-        Map.entry("selector", state.selector()));
+        Map.entry("selector", state.selector()),
+        Map.entry("refusal", state.refusal()),
+        Map.entry("refusalGeneration", state.refusalGeneration()));
   }
 
   public RevisionState build() {
@@ -92,7 +98,9 @@ public class RevisionStateBuilder {
         approved,
         cause,
         attempts,
-        selector);
+        selector,
+        refusal,
+        refusalGeneration);
   }
 
   public RevisionStateBuilder sequence(int value) {
@@ -201,6 +209,24 @@ public class RevisionStateBuilder {
 
   public RolloutSelector selector() {
     return selector;
+  }
+
+  public RevisionStateBuilder refusal(String value) {
+    refusal = value;
+    return this;
+  }
+
+  public String refusal() {
+    return refusal;
+  }
+
+  public RevisionStateBuilder refusalGeneration(long value) {
+    refusalGeneration = value;
+    return this;
+  }
+
+  public long refusalGeneration() {
+    return refusalGeneration;
   }
 
   @Override

@@ -5,7 +5,9 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.IntermediateRevisions;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RefusedStarts;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.AutomaticRollback;
@@ -103,8 +105,17 @@ final class RevisionActions {
             .map(PauseStep::text)
             .or(this::approvedRepairs)
             .orElse(state.approved());
+    // A pause ends the hold here at once, because a user may resume as soon as the status shows it.
+    String refusal =
+        complete == 0 && context.allows(Activity.RUN) ? RefusedStarts.cause(scope).orElse("") : "";
     RevisionState next =
-        withSelector(state.toBuilder().approved(approved).attempts(attempts.next()).build());
+        withSelector(
+            state.toBuilder()
+                .approved(approved)
+                .attempts(attempts.next())
+                .refusal(refusal)
+                .refusalGeneration(refusal.isEmpty() ? 0 : context.view().generation())
+                .build());
     if (!attempts.unconfirmed().isEmpty() && !next.equals(current.state())) {
       actions.add(new Action.ConfirmGone(attempts.unconfirmed()));
     }
