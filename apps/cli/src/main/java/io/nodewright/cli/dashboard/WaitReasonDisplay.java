@@ -2,8 +2,8 @@ package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.explain.ExplainRenderer;
-import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.KubectlSuggestion;
+import io.nodewright.cli.explain.WaitMasking;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Since;
@@ -34,7 +34,7 @@ record WaitReasonDisplay(
         severity,
         severity,
         verdict.packageName(),
-        Explanation.masked(verdict, rollout.masker()).message(),
+        WaitMasking.masked(verdict, rollout.masker()).message(),
         verdict.since() instanceof Since.At(var time)
             ? "for " + ExplainRenderer.formatAge(Duration.between(time, now))
             : "",
