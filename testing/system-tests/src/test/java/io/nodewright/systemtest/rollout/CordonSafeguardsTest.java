@@ -201,7 +201,7 @@ class CordonSafeguardsTest {
           interruptionBudget: {count: 1}
           rollout: %2$s
           packages:
-            pkg: {version: 1.0.0, image: nodewright.local/waiting, interrupt: {type: service, services: [app]}}
+            pkg: {version: 1.0.0, image: nodewright.local/waiting, interrupt: {type: reboot}}
         """
             .formatted(name, rollout));
   }
