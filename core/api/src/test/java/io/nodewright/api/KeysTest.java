@@ -80,6 +80,7 @@ class KeysTest {
       nodewright.nvidia.com/status_
       nodewright.nvidia.com/stopped-compartments
       nodewright.nvidia.com/told
+      nodewright.nvidia.com/uncordonAfterQuarantine
       nodewright.nvidia.com/unverified
       nodewright.nvidia.com/v1alpha1
       nodewright.nvidia.com/version
