@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
 import io.nodewright.engine.status.Status;
 import java.util.List;
@@ -114,5 +115,26 @@ class CordonOwnerTest extends RevisionFixture {
 
     assertFalse(fleet.exists("nw"));
     assertTrue(cordoned());
+  }
+
+  @Test
+  void aNodeThatLeavesDuringItsRebootReportsThatRebootOnce() {
+    start(pool()).complete("n1", "app").settle().complete("n1", "app").settle();
+    long before = interruptsReported();
+
+    fleet.relabel("n1", "pool", "b");
+
+    assertTrue(cordoned());
+    assertTrue(before > 0);
+    assertEquals(before, interruptsReported());
+  }
+
+  private long interruptsReported() {
+    return fleet.allActions().stream()
+        .filter(
+            action ->
+                action instanceof Action.RecordEvent recorded
+                    && recorded.event().reason().equals("InterruptStarted"))
+        .count();
   }
 }

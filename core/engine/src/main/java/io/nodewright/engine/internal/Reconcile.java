@@ -232,6 +232,7 @@ public final class Reconcile {
             .thenComparing(NodeActions::node));
     EngineMemory.Builder memory = new EngineMemory.Builder();
     memory.putAll(orders.carriedOver());
+    memory.putAll(cleanup.carriedOver());
     memory.putAll(idle.carriedOver());
     attempts.ifPresent(each -> memory.putAll(each.carriedOver()));
     for (PlannedNode each : plans.individual()) {

@@ -4,6 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.EngineMemory;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -46,6 +47,7 @@ public final class NodeCleanup {
 
   private static final Set<Reason> KEPT = Set.of(Reason.DESELECTED, Reason.QUARANTINED);
 
+  private final EngineMemory.Builder memory = new EngineMemory.Builder();
   private final List<Verdict> waits = new ArrayList<>();
   private final ReconcileContext context;
 
@@ -73,6 +75,11 @@ public final class NodeCleanup {
   /// Why the nodes that [#outOfScope] has planned stay cordoned.
   public List<Verdict> waits() {
     return waits;
+  }
+
+  /// What their plans pass to the next reconcile, so that no event repeats.
+  public EngineMemory carriedOver() {
+    return memory.build();
   }
 
   /// Deletes the Jobs of a deleted node, whatever their state.
@@ -104,6 +111,7 @@ public final class NodeCleanup {
   private Optional<NodeActions> cleanUpDeselected(NodeView view) {
     NodeContext node = new NodeContext(context, view);
     if (node.busy()) {
+      memory.putAll(context.memory().textsOf(node.name()));
       return Optional.empty();
     }
     NodePlanBuilder work = new NodePlanBuilder(node);
@@ -121,6 +129,7 @@ public final class NodeCleanup {
     } else {
       removeMarks(node, work, false);
     }
+    memory.putAll(work.memory());
     return actions(node, work);
   }
 
