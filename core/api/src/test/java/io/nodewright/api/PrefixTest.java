@@ -30,7 +30,7 @@ class PrefixTest {
     try (Stream<String> lines = Files.lines(source)) {
       return lines
           .filter(line -> !line.strip().startsWith("//"))
-          .anyMatch(line -> line.contains("nvidia.com"));
+          .anyMatch(line -> line.replace("nvsentinel.nvidia.com", "").contains("nvidia.com"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -30,10 +30,6 @@ public final class NodeViews {
   private static final String NOT_READY = "/NotReady";
   private static final String ERRORING = "/Erroring";
 
-  /// NVSentinel sets this with an ordinary update, so it does not become a field manager of the
-  /// cordon.
-  private static final String QUARANTINED = "quarantineHealthEventIsCordoned";
-
   /// The per-NodeWright annotations, keyed by the prefix that precedes the NodeWright's name.
   private static final Map<String, NodeEdit.Key> ANNOTATIONS =
       Map.of(
@@ -112,7 +108,7 @@ public final class NodeViews {
             PendingHealthChecksAnnotation.read(annotations.get(Keys.UNVERIFIED)),
             DisruptionAnnotation.read(annotations),
             annotations.containsKey(DisruptionAnnotation.DO_NOT_REPAIR),
-            "true".equalsIgnoreCase(annotations.get(QUARANTINED)),
+            Quarantine.isOn(annotations),
             annotations.containsKey(Keys.UNCORDON_AFTER_QUARANTINE));
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
