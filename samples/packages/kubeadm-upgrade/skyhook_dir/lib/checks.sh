@@ -63,6 +63,17 @@ check_other_members() {
   # kubectl wait fails if nothing matches, as with a single control-plane node.
   [[ -z $pods ]] || kube wait "${others[@]}" --for=condition=Ready --timeout=25s ||
     fail 'a control-plane pod of another node is not Ready; see kubectl -n kube-system get pods -l tier=control-plane'
+  # A kubelet deletes the mirror pod of a manifest that was removed or broken.
+  local component member
+  for component in etcd kube-apiserver; do
+    pods=$(kube get pods --selector="tier=control-plane,component=$component" -o name)
+    [[ -n $pods ]] || continue # an external etcd
+    for member in $(kube get nodes --selector=node-role.kubernetes.io/control-plane -o name); do
+      member=${member#node/}
+      [[ $member == "$(node_name)" ]] || grep -qxF "pod/$component-$member" <<<"$pods" ||
+        fail "$member has no $component pod; check /etc/kubernetes/manifests there"
+    done
+  done
 }
 
 check_cluster() {

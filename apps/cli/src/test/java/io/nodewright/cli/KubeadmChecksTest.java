@@ -23,7 +23,10 @@ class KubeadmChecksTest {
       kube() {
         case $* in
           'get pods '*'nodeName!=cp1'*) [[ $0 == absent ]] || echo pod/etcd-cp2 ;;
-          'wait pods '*'nodeName!=cp1'*) [[ $0 == ready ]] ;;
+          'wait pods '*'nodeName!=cp1'*) [[ $0 != down ]] ;;
+          'get pods '*'component=etcd'*) echo pod/etcd-cp1; [[ $0 == absent || $0 == broken ]] || echo pod/etcd-cp2 ;;
+          'get pods '*'component='*) ;;
+          'get nodes '*control-plane*) echo node/cp1; [[ $0 == absent ]] || echo node/cp2 ;;
           *) [[ $2 == nodes ]] ;;
         esac
       }
@@ -35,6 +38,7 @@ class KubeadmChecksTest {
   @CsvSource({
     "ready, passed",
     "absent, passed",
+    "broken, cp2 has no etcd pod",
     "down, a control-plane pod of another node is not Ready"
   })
   void anUpgradeNeedsTheOtherMembers(String state, String expected) throws IOException {

@@ -86,6 +86,7 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
 
   @Test
   void aPodThatIsNotReadyAfterTheBootDelaysTheNextNode() {
+    fleet.pods().add(component("etcd", "n1")).add(component("etcd", "n2"));
     start(aPolicy("p").unlimited()).pods().add(component("etcd", "n1").unreadyMirror());
     fleet.runToCompletion().wait(HOUR);
     assertCordoned();
@@ -118,6 +119,8 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
   void oneOfTwoMembersThatAreDownCanBeFixed(String first, String second, String expected) {
     fleet
         .pods()
+        .add(component(second, "n1"))
+        .add(component(first, "n2"))
         .add(component(first, "n1").unreadyMirror())
         .add(component(second, "n2").unreadyMirror());
     start(aPolicy("p").unlimited());
@@ -127,6 +130,7 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
   @Test
   void aDrainGivesWayToTheMemberThatIsDown() {
     guard("n1");
+    fleet.pods().add(component("etcd", "n1")).add(component("etcd", "n2"));
     start(aPolicy("p"), oneByOne());
     assertCordoned("n1");
     fleet.pods().add(component("etcd", "n2").unreadyMirror());
@@ -135,6 +139,27 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
 
     fleet.pods().add(component("etcd", "n2")).gone("db-n1");
     fleet.runToCompletion();
+    assertComplete("2/2");
+  }
+
+  @Test
+  void aMemberWhoseStaticPodHasGoneIsDown() {
+    fleet.pods().add(component("etcd", "n1")).add(component("etcd", "n2"));
+    start(aPolicy("p").unlimited()).pods().gone("etcd-n1");
+    fleet.runToCompletion().restartOperator().wait(HOUR);
+    assertCordoned();
+    assertHeld("waits for n1 (it has no etcd pod, unlike the others)");
+
+    fleet.pods().add(component("etcd", "n1"));
+    fleet.runToCompletion();
+    assertComplete("2/2");
+  }
+
+  @Test
+  void nodesWithOtherRolesMayRunOtherComponents() {
+    fleet.relabel("n2", "node-role.kubernetes.io/etcd", "true");
+    fleet.pods().add(component("kube-apiserver", "n1")).add(component("etcd", "n2"));
+    start(aPolicy("p").unlimited()).runToCompletion();
     assertComplete("2/2");
   }
 
@@ -150,6 +175,7 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
     fleet
         .node(Fixtures.aNode("n3").label("zone", "a"))
         .pods()
+        .add(component("etcd", "n1"))
         .add(component("etcd", "n2").unreadyMirror());
     start(aPolicy("p"), oneByOne().selecting("zone", "a"));
     assertCordoned("n3");

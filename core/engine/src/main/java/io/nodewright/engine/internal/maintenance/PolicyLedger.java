@@ -1,6 +1,5 @@
 package io.nodewright.engine.internal.maintenance;
 
-import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.HealthVerification;
@@ -207,8 +206,8 @@ final class PolicyLedger {
     return limits.protectsControlPlane();
   }
 
-  Held holdForPods(List<PodView> unready) {
-    return messages().controlPlanePods(unready);
+  Held holdForPods(List<String> members) {
+    return messages().controlPlanePods(members);
   }
 
   Held holdGroup(int size) {

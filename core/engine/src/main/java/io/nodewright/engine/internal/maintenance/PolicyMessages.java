@@ -1,7 +1,6 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.drain.DrainTexts;
-import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.ForecastWording;
@@ -80,14 +79,7 @@ record PolicyMessages(
         "wait for that node to return, or repair it");
   }
 
-  Held controlPlanePods(List<PodView> unready) {
-    List<String> members =
-        unready.stream()
-            .map(
-                pod ->
-                    "%s (pod %s/%s is not Ready)"
-                        .formatted(pod.node(), pod.ref().namespace(), pod.ref().name()))
-            .toList();
+  Held controlPlanePods(List<String> members) {
     return held(
         Reason.MAINTENANCE_CONTROL_PLANE,
         "allows one control-plane node at a time, and waits for " + Texts.some(members),
