@@ -37,7 +37,8 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   private static final Set<Reason> FOR_JOBS =
       EnumSet.of(Reason.PREFLIGHT, Reason.INSPECTING, Reason.WAITS_FOR_INTERRUPT);
 
-  private static final Set<Reason> RETRIED = EnumSet.of(Reason.POD_REJECTED, Reason.JOB_BACK_OFF);
+  private static final Set<Reason> RETRIED =
+      EnumSet.of(Reason.POD_REJECTED, Reason.JOB_BACK_OFF, Reason.CORDON_LIFTED);
 
   private static final String CHECK_LOG = "check the operator's log for failed API requests";
   private static final String CHECK_JOB = "check the finalizers of the Job and of its pods";
