@@ -34,6 +34,7 @@ import io.nodewright.engine.internal.plan.stage.StageStarter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.internal.shared.Activity;
+import io.nodewright.engine.internal.shared.CordonDecision;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -49,6 +50,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /// Plans one node's actions, status and wait reasons by running the planning rules in order.
@@ -235,7 +237,8 @@ public final class NodePlanner {
         work.report(blocking.leftoverPod(""));
       }
     }
-    if (progress.complete() && !node.cordon().held()) {
+    boolean tainted = admission.holds().has(Reason.TAINTED_AFTER_CHANGE);
+    if (progress.complete() && !node.cordon().held() && !tainted) {
       work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
     } else if (progress.complete() && (work.releasesCordon() || node.busy())) {
       work.report(
@@ -257,8 +260,9 @@ public final class NodePlanner {
     }
     if (!progress.settled()
         || node.taintPostponed()
-        || admission.holds().has(Reason.TAINTED_AFTER_CHANGE)
+        || tainted
         || (work.holdsCordon()
+            && !CordonDecision.holdsOf(node.node()).equals(Set.of(Reason.QUARANTINED))
             && !node.health().keepsCordon()
             && work.cordon().offered().equals(Instant.EPOCH))) {
       hold().ifPresent(work::report);

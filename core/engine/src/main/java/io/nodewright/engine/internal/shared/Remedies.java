@@ -44,6 +44,7 @@ public final class Remedies {
     String node = several || wait.node().isEmpty() ? ANY_NODE : wait.node();
     return switch (wait.reason()) {
       case IGNORED -> unignore(node);
+      case TAINTED_AFTER_CHANGE -> wait.remedy().replace(ANY_NODE, node);
       case STATE_UNREADABLE -> repairState(nodeWright, node);
       case RETRYING ->
           wait.remedy().isEmpty()

@@ -54,7 +54,9 @@ public record CordonPlanner(NodeContext node, NodePlanBuilder work) {
     DisruptionUpdate.run(
         node,
         work,
-        (ended || calledOff) ? node.health().keepsCordon() : DisruptiveWork.begun(node) || admitted);
+        (ended || calledOff)
+            ? node.health().keepsCordon()
+            : DisruptiveWork.begun(node) || admitted);
   }
 
   /// Plans for a node that no longer matches the selector.
@@ -127,8 +129,8 @@ public record CordonPlanner(NodeContext node, NodePlanBuilder work) {
         Reason.QUARANTINED,
         "NVSentinel has quarantined the node, so it stays cordoned; an uncordon would cancel its repair",
         new Since.Unknown(),
-        "wait for the repair; to free the node's place in the budget, run "
-            + Remedies.ignore(node.name()));
+        "wait for the repair, or cancel it with kubectl uncordon %s; to free the node's place in the budget, run %s"
+            .formatted(node.name(), Remedies.ignore(node.name())));
   }
 
   private void reportDeselected(NodePhase phase, Set<Reason> holds) {
@@ -145,6 +147,8 @@ public record CordonPlanner(NodeContext node, NodePlanBuilder work) {
         Reason.DESELECTED,
         "the node is no longer selected, but stays cordoned because " + cause,
         new Since.Unknown(),
-        "select the node again, or check its host and run kubectl uncordon " + node.name());
+        (phase == NodePhase.FAILED ? "select the node again" : "end that hold")
+            + ", or check its host and run kubectl uncordon "
+            + node.name());
   }
 }
