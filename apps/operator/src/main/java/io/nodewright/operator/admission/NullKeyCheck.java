@@ -28,6 +28,9 @@ record NullKeyCheck(AdmissionWebhook next) implements AdmissionWebhook {
     }
     List<String> warnings = new ArrayList<>();
     warnOfTraces(request.oldObject().path("spec"), request.object().path("spec"), "spec", warnings);
+    if (request.creates() || applied(request)) {
+      warnOfNullLabels(lastApplied(request.object()).path("spec"), "spec", warnings);
+    }
     return next.admit(request).withWarnings(warnings);
   }
 
@@ -60,6 +63,14 @@ record NullKeyCheck(AdmissionWebhook next) implements AdmissionWebhook {
     } catch (JacksonException _) {
       return MissingNode.getInstance(); // kubectl reports that itself
     }
+  }
+
+  /// A template whose labels were left out renders this, which is the same as no selector.
+  private static void warnOfNullLabels(JsonNode manifest, String path, List<String> warnings) {
+    if (manifest.path("matchLabels").isNull() && manifest.path("matchExpressions").isEmpty()) {
+      warnings.add(path + ".matchLabels has no value; add the labels, or remove the key");
+    }
+    manifest.forEachEntry((name, child) -> warnOfNullLabels(child, path + "." + name, warnings));
   }
 
   /// Kustomize's patches and merge patches, as from Helm 3 or `kubectl edit`, drop a null before

@@ -93,6 +93,14 @@ class NullKeysOnServerTest {
   }
 
   @Test
+  void matchLabelsWithoutAValueDrawsAWarning() throws IOException {
+    String output =
+        send("apply", "NodeWright", "name: blank", "nodeSelectors: {matchLabels: null}");
+
+    assertTrue(output.contains("spec.nodeSelectors.matchLabels has no value"), output);
+  }
+
+  @Test
   void aStoredTypoCanBePausedCorrectedRestoredAndDeleted() throws IOException {
     send("apply", "NodeWright", "name: stored, annotations: {" + Keys.PAUSE + ": 'true'}", TYPO);
     kubectl("annotate nodewright stored a=b", "");
