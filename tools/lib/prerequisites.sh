@@ -25,7 +25,7 @@ refuse() { die "$1"$'\n  '"$2"; }
 
 check_c_library() {
   [ "$(uname -s)" = Linux ] || return 0
-  [[ $(getconf GNU_LIBC_VERSION 2>/dev/null) =~ ^glibc\ 2\.([0-9]+) && ${BASH_REMATCH[1]} -ge 34 ]] ||
+  [[ $(PATH=$PATH:/usr/bin:/bin getconf GNU_LIBC_VERSION 2>/dev/null) =~ ^glibc\ 2\.([0-9]+) && ${BASH_REMATCH[1]} -ge 34 ]] ||
     refuse 'the agent needs glibc 2.34 or later, which this machine lacks. Run the command in a container:' \
       "docker run --rm -it --volume \"\$PWD:/src\" --workdir /src python:3 ./nodewright $*"
 }
