@@ -21,12 +21,29 @@ import org.jspecify.annotations.Nullable;
 /// @param state the stored objects, without the change being checked
 /// @param decidedAt the time of the reconcile that produced the write being checked
 /// @param lag the longest watch delay in this run
+/// @param excuse reports that a tolerance has changed an answer
 record CheckContext(
-    Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
+    Instant at,
+    ClusterState state,
+    Instant decidedAt,
+    Duration lag,
+    Duration liveReadLag,
+    Runnable excuse) {
+
+  /// Returns whether an exception applies, and counts it if so.
+  boolean excuses(boolean applies) {
+    if (applies) {
+      excuse.run();
+    }
+    return applies;
+  }
 
   /// Whether the condition has been true for so long that the operator must have seen it.
   boolean known(TrackedFlag fact) {
-    return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
+    return state
+        .since(fact)
+        .filter(since -> !excuses(since.isAfter(decidedAt.minus(lag))))
+        .isPresent();
   }
 
   /// Whether the condition is true, or was so recently that the operator's cache may still show it.
@@ -36,13 +53,13 @@ record CheckContext(
 
   /// Whether a change made at `then` may not have reached the operator before it decided.
   boolean mayBeUnknown(Instant then) {
-    return !then.isBefore(decidedAt.minus(lag));
+    return excuses(!then.isBefore(decidedAt.minus(lag)));
   }
 
   /// Whether the operator may have seen an unfinished Job of the NodeWright on the node. A deleted
   /// Job stays in the operator's cache until a read from the API server confirms that it is gone.
   boolean mayHaveWorked(String nodeWright, String node) {
-    return !state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(liveReadLag));
+    return excuses(!state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(liveReadLag)));
   }
 
   /// Whether the operator must have seen the latest change that another client made to the object.

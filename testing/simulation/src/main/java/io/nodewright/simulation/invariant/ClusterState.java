@@ -1,6 +1,7 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
@@ -234,16 +235,17 @@ public final class ClusterState {
         && !nodeWright.deleting();
   }
 
-  /// Whether the NodeWright selects the node. Scenarios use only `matchLabels`.
+  /// Whether the NodeWright selects the node. The only operator in scenarios is `NotIn`.
   boolean selects(NodeWrightView nodeWright, Node node) {
     Optional<NodeWright> stored = server.get(Kind.NODEWRIGHT, nodeWright.name());
-    return stored.isPresent()
-        && (stored.get().getSpec().nodeSelectors() == null
-            || NullDefaults.map(node.getMetadata().getLabels())
-                .entrySet()
-                .containsAll(
-                    NullDefaults.map(stored.get().getSpec().nodeSelectors().getMatchLabels())
-                        .entrySet()));
+    LabelSelector selector = stored.map(each -> each.getSpec().nodeSelectors()).orElse(null);
+    if (selector == null) {
+      return stored.isPresent();
+    }
+    Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
+    return labels.entrySet().containsAll(NullDefaults.map(selector.getMatchLabels()).entrySet())
+        && NullDefaults.list(selector.getMatchExpressions()).stream()
+            .noneMatch(each -> each.getValues().contains(labels.getOrDefault(each.getKey(), "")));
   }
 
   static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {

@@ -16,6 +16,7 @@ import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,9 +43,19 @@ final class ContainmentInvariant implements Invariant {
   private final Set<String> established = new HashSet<>();
 
   private final Set<Host> serving = new HashSet<>();
-  private final List<Instant> approvals = new ArrayList<>();
+  private final Map<String, List<Instant>> approvals = new HashMap<>();
 
-  ContainmentInvariant(Scenario scenario, Function<String, Optional<Host>> hosts) {
+  /// The machines that got the change before they had served. They need no approval.
+  private final Set<Host> fresh = new HashSet<>();
+
+  private final NotYetInServiceNodes newNodes;
+
+  /// An override waives the checks that would have shown the harm.
+  private boolean overridden;
+
+  ContainmentInvariant(
+      Scenario scenario, Function<String, Optional<Host>> hosts, NotYetInServiceNodes newNodes) {
+    this.newNodes = newNodes;
     this.scenario = scenario;
     this.hosts = hosts;
   }
@@ -56,8 +67,10 @@ final class ContainmentInvariant implements Invariant {
 
   @Override
   public void acted(CheckContext context, UserAction action) {
-    if (action instanceof UserAction.Approve) {
-      approvals.add(context.at());
+    if (action instanceof UserAction.Approve(String nodeWright)) {
+      approvals.computeIfAbsent(nodeWright, _ -> new ArrayList<>()).add(context.at());
+    } else if (action instanceof UserAction.OverridePolicy) {
+      overridden = true;
     } else if (action instanceof UserAction.TaintForRemoval(String name)) {
       Node node = context.state().nodes().get(name);
       if (node != null && Readiness.isNodeReady(node)) {
@@ -87,7 +100,11 @@ final class ContainmentInvariant implements Invariant {
         } else if (window.covers(now)
             && run.config().containsValue(fault.text())
             && (serving.contains(host) || !established.contains(fault.text()))) {
-          reached.put(host, node);
+          Node stored = context.state().nodes().get(node);
+          if (reached.put(host, node) == null
+              && context.excuses(stored != null && newNodes.mayBeNew(context, stored))) {
+            fresh.add(host);
+          }
           check(context, run.nodeWright(), scenario.begin().plus(window.from()), findings);
         }
       }
@@ -98,17 +115,22 @@ final class ContainmentInvariant implements Invariant {
     NodeWrightSpec spec =
         Objects.requireNonNull(context.state().nodeWrights().get(nodeWright)).spec();
     int nodes = scenario.nodes().size();
-    int step =
+    long step =
         spec.rollout().pauseAt().stream()
-            .mapToInt(each -> each.nodes(nodes))
-            .sorted()
-            .skip(approvals.stream().filter(began::isBefore).count())
-            .findFirst()
-            .orElse(Integer.MAX_VALUE);
+                .mapToInt(each -> each.nodes(nodes))
+                .sorted()
+                .skip(
+                    approvals.getOrDefault(nodeWright, List.of()).stream()
+                        .filter(began::isBefore)
+                        .count())
+                .findFirst()
+                .orElse(Integer.MAX_VALUE)
+            + (long) fresh.size();
     long budget =
         spec.rollout().onFailure() == RolloutSettings.OnFailure.CONTINUE
+                || context.excuses(overridden)
             ? Integer.MAX_VALUE
-            : tolerated().orElse(spec.budget().ceiling(nodes))
+            : tolerated(spec).orElse(spec.budget().ceiling(nodes))
                 + preempted.stream().filter(reached::containsKey).count();
     findings.checked(id());
     if (reached.size() > Math.min(step, budget)) {
@@ -121,8 +143,9 @@ final class ContainmentInvariant implements Invariant {
   }
 
   /// Harmful scenarios use only a fixed strategy.
-  private Optional<Integer> tolerated() {
+  private Optional<Integer> tolerated(NodeWrightSpec spec) {
     return scenario.policies().stream()
+        .filter(policy -> policy.getMetadata().getName().equals(spec.deploymentPolicy()))
         .findFirst()
         .map(policy -> policy.getSpec().defaults())
         .map(DefaultCompartment::strategy)

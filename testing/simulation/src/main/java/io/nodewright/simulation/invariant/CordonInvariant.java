@@ -94,7 +94,7 @@ final class CordonInvariant implements Invariant {
     if ((since == null || since.isAfter(context.decidedAt())) && context.knewLatest("Node", node)) {
       findings.violated(id(), context.at(), description + ", whose cordon was not observed");
     }
-    if (WorkloadPods.skippedByDrain(before) || WorkloadPods.isProtected(before, nodeWright)) {
+    if (WorkloadPods.skippedByDrain(before) || isProtected(context, before, nodeWright)) {
       findings.violated(id(), context.at(), description + ", though it must not be evicted");
     }
     Duration grace = nodeWright.spec().drain().gracePeriod();
@@ -110,6 +110,21 @@ final class CordonInvariant implements Invariant {
           context.at(),
           description + " with a grace of %s s, not %d s".formatted(given, wanted));
     }
+  }
+
+  /// A reboot request obeys the `podNonInterruptLabels` of every NodeWright that selects the node.
+  private static boolean isProtected(CheckContext context, Pod pod, NodeWrightView evicting) {
+    Node node = context.state().nodes().get(pod.getSpec().getNodeName());
+    if (!evicting.rebootRequest() || node == null) {
+      return WorkloadPods.isProtected(pod, evicting);
+    }
+    return context.state().nodeWrights().values().stream()
+        .anyMatch(
+            each ->
+                WorkloadPods.isProtected(pod, each)
+                    && context.state().selects(each, node)
+                    && context.knewLatest("NodeWright", each.name())
+                    && context.knewLatest("Node", node.getMetadata().getName()));
   }
 
   private static boolean cordoned(@Nullable HasMetadata node) {

@@ -110,6 +110,10 @@ final class DrainPastWindowInvariant implements Invariant {
     }
   }
 
+  private boolean mayWork(Instant from, Instant to) {
+    return windows.mayBeOpen(from, to) || windows.overrides(from, to).findAny().isPresent();
+  }
+
   private void job(CheckContext context, JobFacts job, Findings findings) {
     Drain drain = drains.get(job.key().node());
     NodeWrightView view = context.state().nodeWrights().get(job.key().nodeWright());
@@ -119,16 +123,14 @@ final class DrainPastWindowInvariant implements Invariant {
     if (!drain.hadJob) {
       drain.hadJob = true;
       for (PodTermination each : drain.departures) {
-        if (WorkloadPods.blocksInterrupt(each.pod(), view)
-            && !windows.mayBeOpen(each.at(), context.at())) {
+        if (WorkloadPods.blocksInterrupt(each.pod(), view) && !mayWork(each.at(), context.at())) {
           drain.endedOutside = each.at();
         }
       }
     }
     if (job.key().stage().isInterrupt()) {
       findings.checked(id());
-      if (drain.endedOutside.isBefore(context.at())
-          && !windows.mayBeOpen(drain.endedOutside, context.at())) {
+      if (drain.endedOutside.isBefore(context.at()) && !mayWork(drain.endedOutside, context.at())) {
         findings.violated(
             id(),
             context.at(),

@@ -7,14 +7,24 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The invariant results of a run: how often each was checked, and the violations.
+/// The invariant results of a run: how often each was checked and excused, and the violations.
 public final class Findings {
 
   private final SortedMap<String, Long> checked = new TreeMap<>();
+  private final SortedMap<String, Long> excused = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
 
   public void checked(String id) {
     checked.merge(id, 1L, Long::sum);
+  }
+
+  /// Records that a tolerance or a listed exception has waived a check, or a part of one.
+  void excused(String id) {
+    excused.merge(id, 1L, Long::sum);
+  }
+
+  public SortedMap<String, Long> excused() {
+    return Collections.unmodifiableSortedMap(excused);
   }
 
   /// Records a violation.

@@ -21,12 +21,15 @@ import java.util.stream.Stream;
 /// `AfterHealthy`, the node also stays cordoned.
 final class HealthCheckInvariant implements Invariant {
   private final MaintenanceSetup maintenance;
+  private final WindowSchedule windows;
   private final NotYetInServiceNodes exempt;
 
   /// UIDs of the NodeWrights that interrupted a node while it was unhealthy, keyed by node name.
   private final Map<String, Set<String>> failing = new HashMap<>();
 
-  HealthCheckInvariant(MaintenanceSetup maintenance, NotYetInServiceNodes exempt) {
+  HealthCheckInvariant(
+      MaintenanceSetup maintenance, WindowSchedule windows, NotYetInServiceNodes exempt) {
+    this.windows = windows;
     this.maintenance = maintenance;
     this.exempt = exempt;
   }
@@ -42,6 +45,14 @@ final class HealthCheckInvariant implements Invariant {
         .createdJob(change)
         .filter(job -> job.key().stage().isInterrupt())
         .ifPresent(job -> interrupted(context, job));
+    if (!failing.isEmpty()
+        && context.excuses(
+            windows
+                .overrides(context.decidedAt().minus(context.liveReadLag()), context.at())
+                .findAny()
+                .isPresent())) {
+      failing.clear(); // an override waives the checks
+    }
     if (change.kind() == Kind.NODE && !(change.after() instanceof Node after && fails(after))) {
       failing.remove(change.name());
     } else if (CheckContext.byOperator(change)

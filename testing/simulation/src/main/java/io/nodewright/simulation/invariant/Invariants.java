@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Runs the invariants that are checked after every step. Those that concern a whole run (`V-live`,
@@ -28,6 +29,9 @@ public final class Invariants {
   private final NotYetInServiceNodes exempt = new NotYetInServiceNodes();
   private final Findings findings;
   private final List<Invariant> all;
+
+  /// Whether the invariant that is being checked has used a tolerance or an exception.
+  private boolean excused;
 
   public Invariants(
       Scenario scenario,
@@ -55,7 +59,7 @@ public final class Invariants {
             new CordonBudgetInvariant(),
             new MaintenancePolicyInvariant(scenario, windows, exempt),
             new DrainPastWindowInvariant(scenario.maintenance(), windows, exempt),
-            new HealthCheckInvariant(scenario.maintenance(), exempt),
+            new HealthCheckInvariant(scenario.maintenance(), windows, exempt),
             new HostStateInvariant(audit),
             new PendingConfigInvariant(audit),
             new RevertedConfigInvariant(delays),
@@ -65,7 +69,7 @@ public final class Invariants {
             new NodeOrderInvariant(),
             new StoppedRolloutInvariant(),
             new ApprovalInvariant(),
-            new ContainmentInvariant(scenario, hosts),
+            new ContainmentInvariant(scenario, hosts, exempt),
             new RepairApprovalInvariant(),
             new PreflightInvariant(hosts, scenario.settings().reapplyOnReboot()),
             new FailedInspectionInvariant(),
@@ -98,6 +102,7 @@ public final class Invariants {
             new KeyOwnershipInvariant(),
             new CordonInvariant(),
             new UncordonInvariant(),
+            new ReleaseInvariant(hosts),
             new DrainBeforeInterruptInvariant(),
             new ExclusiveInterruptInvariant(),
             new RestartAllowanceInvariant(),
@@ -118,14 +123,14 @@ public final class Invariants {
   public void changed(Change<?> change) {
     CheckContext context = context();
     exempt.observe(context, change);
-    all.forEach(each -> each.changed(context, change, findings));
+    checkAll(each -> each.changed(context, change, findings));
     state.apply(change);
     audit.applied(change);
   }
 
   public void ran(String node, Host.Milestone what, Host.StageRun run) {
     CheckContext context = context();
-    all.forEach(each -> each.ran(context, node, what, run, findings));
+    checkAll(each -> each.ran(context, node, what, run, findings));
     audit.ran(context.state(), node, what, run);
   }
 
@@ -136,13 +141,14 @@ public final class Invariants {
 
   public void polled() {
     CheckContext context = context();
-    all.forEach(each -> each.polled(context, findings));
+    checkAll(each -> each.polled(context, findings));
   }
 
   /// Runs the final checks, once the cluster has converged and the operator has stopped writing.
   public void settled() {
-    CheckContext context = new CheckContext(queue.now(), state, queue.now(), lag, liveReadLag);
-    all.forEach(each -> each.settled(context, findings));
+    CheckContext context =
+        new CheckContext(queue.now(), state, queue.now(), lag, liveReadLag, () -> excused = true);
+    checkAll(each -> each.settled(context, findings));
   }
 
   /// The installed and loaded files on each host, for each package in a spec.
@@ -154,9 +160,20 @@ public final class Invariants {
     all.forEach(each -> each.decided(at, decision, findings));
   }
 
+  private void checkAll(Consumer<Invariant> check) {
+    for (Invariant each : all) {
+      excused = false;
+      check.accept(each);
+      if (excused) {
+        findings.excused(each.id());
+      }
+    }
+  }
+
   private CheckContext context() {
     Instant now = queue.now();
     Instant decided = origin.decidedAt();
-    return new CheckContext(now, state, decided.isAfter(now) ? now : decided, lag, liveReadLag);
+    return new CheckContext(
+        now, state, decided.isAfter(now) ? now : decided, lag, liveReadLag, () -> excused = true);
   }
 }

@@ -79,6 +79,7 @@ final class KeyOwnershipInvariant implements Invariant {
                 Keys.NODE_STATUS, Keys.BOOTSTRAPPED, Keys.BOOTSTRAPPED_AT, Keys.OPERATOR_FALLBACK)
             .contains(key)
         || key.equals(Keys.RUNTIME_REQUIRED_CORDON)
+        || key.equals(Keys.UNCORDON_AFTER_QUARANTINE)
         || key.equals(Keys.OWN_TAINT)
         || key.equals(Keys.UNVERIFIED)
         || key.equals(Keys.DISRUPTION)

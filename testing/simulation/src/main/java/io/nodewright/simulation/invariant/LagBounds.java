@@ -30,8 +30,9 @@ final class LagBounds {
   static Duration liveRead(Scenario scenario) {
     Duration latest = of(scenario);
     for (Disturbance disturbance : scenario.disturbances()) {
-      if (disturbance instanceof Disturbance.FaultWindow window && holdsRequests(window.fault())) {
-        latest = latest.plus(window.to().minus(window.from())).plus(ONE_REQUEST);
+      if (disturbance instanceof Disturbance.FaultWindow window) {
+        Duration delay = requestDelay(window);
+        latest = delay.isZero() ? latest : latest.plus(delay).plus(ONE_REQUEST);
       }
     }
     return scenario.has(Fault.LostJobDeletions.class) ? latest.plus(CACHE_CORRECTION) : latest;
@@ -47,12 +48,15 @@ final class LagBounds {
     return scenario.has(Fault.SkewedClocks.class) ? Duration.ofSeconds(1) : Duration.ZERO;
   }
 
-  private static boolean holdsRequests(Fault fault) {
-    return fault instanceof Fault.Outage
-        || fault instanceof Fault.ApiErrors
-        || fault instanceof Fault.SlowApi
-        || fault instanceof Fault.SlowResponses
-        || fault instanceof Fault.LostRequests;
+  /// A fault that fails requests can do so for as long as it lasts. One that delays them cannot.
+  private static Duration requestDelay(Disturbance.FaultWindow window) {
+    return switch (window.fault()) {
+      case Fault.Outage _, Fault.ApiErrors _, Fault.LostRequests _ ->
+          window.to().minus(window.from());
+      case Fault.SlowApi(Duration most) -> most;
+      case Fault.SlowResponses(Duration most) -> most;
+      default -> Duration.ZERO;
+    };
   }
 
   private static Duration of(Disturbance disturbance) {

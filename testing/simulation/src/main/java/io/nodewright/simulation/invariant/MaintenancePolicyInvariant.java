@@ -68,7 +68,7 @@ final class MaintenancePolicyInvariant implements Invariant {
         .createdJob(change)
         .map(JobFacts::key)
         .filter(job -> job.stage().isInterrupt() && !exempt.contains(job.node()))
-        .ifPresent(job -> returned.interrupted(job.node()));
+        .ifPresent(job -> returned.interrupted(job.node(), context.at()));
     if (change.before() instanceof Node gone && change.after() == null) {
       returned.release(change.name());
       vanish(context, gone);
@@ -97,7 +97,9 @@ final class MaintenancePolicyInvariant implements Invariant {
       maintenance.limits().stream()
           .filter(after::under)
           .forEach(limit -> check(limit, change.name(), after.zone(), context, findings));
-      if (after.controlPlane() && maintenance.limits().stream().anyMatch(after::under)) {
+      if (after.controlPlane()
+          && maintenance.limits().stream()
+              .anyMatch(limit -> after.under(limit) && !ignoresLimits(limit, context))) {
         checkQuorum(change.name(), context, findings);
       }
     }
@@ -195,6 +197,21 @@ final class MaintenancePolicyInvariant implements Invariant {
             });
   }
 
+  /// A slot that an override has granted is used a moment later.
+  private boolean ignoresLimits(
+      MaintenanceSetup.MaintenancePolicyPlan limit, CheckContext context) {
+    return context.excuses(
+        windows
+            .overrides(context.decidedAt().minus(context.liveReadLag()), context.decidedAt())
+            .anyMatch(each -> each.ignoreLimits() && each.policy().equals(limit.name())));
+  }
+
+  /// An override frees the slots of returned and missing nodes.
+  private boolean freedSince(
+      Instant since, MaintenanceSetup.MaintenancePolicyPlan limit, CheckContext context) {
+    return context.excuses(windows.mayBeOverridden(limit.name(), since, context.decidedAt()));
+  }
+
   private boolean known(CheckContext context, String node) {
     return !context.mayBeUnknown(foreignChanges.getOrDefault(node, Instant.MIN));
   }
@@ -216,7 +233,9 @@ final class MaintenancePolicyInvariant implements Invariant {
               if (!facts.under(limit) || !known(context, name) || exempt.contains(name)) {
                 return;
               }
-              boolean recovering = returned.holdsSlot(name, limit, context);
+              boolean recovering =
+                  returned.holdsSlot(name, limit, context)
+                      && !freedSince(returned.interruptedAt(name), limit, context);
               if (facts.unavailable() || recovering) {
                 unavailable.add(name);
               }
@@ -226,14 +245,18 @@ final class MaintenancePolicyInvariant implements Invariant {
             });
     vanished.forEach(
         (key, gone) -> {
-          if (key.getFirst().equals(limit.name()) && context.at().isBefore(gone.at().plus(KEPT))) {
+          if (key.getFirst().equals(limit.name())
+              && context.at().isBefore(gone.at().plus(KEPT))
+              && !freedSince(gone.at(), limit, context)) {
             unavailable.add(key.getLast());
             zones.add(gone.zone());
           }
         });
     String prefix = "%s is cordoned under %s: ".formatted(cordoned, limit);
     List.of(id(), "V-topology", "V-window").forEach(findings::checked);
-    boolean limited = !returned.mayBeUnhealthy(cordoned, context);
+    boolean limited =
+        !context.excuses(returned.mayBeUnhealthy(cordoned, context))
+            && !ignoresLimits(limit, context);
     if (limited && unavailable.size() > limit.maxUnavailable()) {
       findings.violated(
           id(), context.at(), prefix + unavailable + " are unavailable, soaking or unhealthy");
@@ -241,7 +264,8 @@ final class MaintenancePolicyInvariant implements Invariant {
     if (limited && zones.size() > limit.maxZones()) {
       findings.violated("V-topology", context.at(), prefix + zones + " are disrupted");
     }
-    if (!windows.mayBeOpen(context.decidedAt(), context.decidedAt())) {
+    if (!windows.mayBeOpen(context.decidedAt(), context.decidedAt())
+        && !windows.mayBeOverridden(limit.name(), context.decidedAt(), context.decidedAt())) {
       findings.violated("V-window", context.at(), prefix + "no window is open");
     }
   }

@@ -148,7 +148,9 @@ final class PreflightInvariant implements Invariant {
   private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
     findings.checked(id());
     Cordon cordon = new Cordon(view.name(), node);
-    unchanged.add(cordon);
+    if (!underWay.contains(cordon)) {
+      unchanged.add(cordon); // the spec may have changed since the cordon that this one restores
+    }
     for (PackageSpec spec : view.spec().packages().values()) {
       var installation = new Host.PackageInstallKey(view.name(), spec.name());
       boolean lacks =
@@ -161,7 +163,6 @@ final class PreflightInvariant implements Invariant {
           && !ClusterState.uninstallRequested(view, spec)
           && !cleared.contains(new PackageOnNode(view.name(), spec.ref(), node))) {
         if (underWay.contains(cordon)) {
-          unchanged.remove(cordon);
           return;
         }
         findings.violated(

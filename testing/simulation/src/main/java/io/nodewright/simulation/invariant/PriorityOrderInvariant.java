@@ -101,7 +101,9 @@ final class PriorityOrderInvariant implements Invariant {
 
   static boolean earlier(NodeWrightView other, NodeWrightView subject) {
     int byPriority = Integer.compare(other.spec().priority(), subject.spec().priority());
-    return byPriority != 0 ? byPriority < 0 : other.name().compareTo(subject.name()) < 0;
+    return !other.rebootRequest()
+        && !subject.rebootRequest()
+        && (byPriority != 0 ? byPriority < 0 : other.name().compareTo(subject.name()) < 0);
   }
 
   private Optional<String> holds(
@@ -115,7 +117,7 @@ final class PriorityOrderInvariant implements Invariant {
     if (context.known(TrackedFlag.paused(other.name()))) {
       return selects ? Optional.of(other.name() + " is paused") : Optional.empty();
     }
-    if (other.disabled() || passesApproval(context, other, subject, node)) {
+    if (other.disabled() || context.excuses(passesApproval(context, other, subject, node))) {
       return Optional.empty();
     }
     // Work in progress may overtake a config edit of `other`, which could be waiting for other

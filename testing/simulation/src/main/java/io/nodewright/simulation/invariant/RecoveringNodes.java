@@ -22,6 +22,7 @@ final class RecoveringNodes {
 
   private final Duration skew;
   private final Set<String> interrupted = new HashSet<>();
+  private final Map<String, Instant> lastInterrupt = new HashMap<>();
   private final Map<String, Instant> returned = new HashMap<>();
   private final Map<String, Instant> unhealthySince = new HashMap<>();
   private final Map<String, Instant> recovered = new HashMap<>();
@@ -30,8 +31,13 @@ final class RecoveringNodes {
     this.skew = skew;
   }
 
-  void interrupted(String node) {
+  void interrupted(String node, Instant at) {
     interrupted.add(node);
+    lastInterrupt.put(node, at);
+  }
+
+  Instant interruptedAt(String node) {
+    return lastInterrupt.getOrDefault(node, Instant.MIN);
   }
 
   void uncordoned(String node, Instant at) {

@@ -47,6 +47,11 @@ final class RestoredCordonInvariant implements Invariant {
       }
       if (Keys.ignored(NullDefaults.map(node.getMetadata().getLabels()))) {
         takenBack.add(change.name());
+      } else if (UncordonInvariant.cordoned(node)
+          && CheckContext.byOperator(change)
+          && change.before() instanceof Node before
+          && !UncordonInvariant.cordoned(before)) {
+        takenBack.remove(change.name());
       }
     }
   }

@@ -169,11 +169,12 @@ final class StoppedRolloutInvariant implements Invariant {
         || compartments.withoutStrategy(compartment)) {
       return true;
     }
-    // A NodeWright that has been rolled back reads erroring even when all its nodes are done.
+    // After a rollback or a lost node, a NodeWright reads erroring even when all its nodes are
+    // done.
     NodeWrightView view = context.state().views().nodeWright(after);
     boolean over =
         "complete".equals(Objects.requireNonNull(after.getStatus()).status())
-            || (view.rollback().automatic()
+            || ((view.rollback().automatic() || view.spec().rollout().mayHalt())
                 && context.state().selected(view).stream()
                     .allMatch(
                         node ->

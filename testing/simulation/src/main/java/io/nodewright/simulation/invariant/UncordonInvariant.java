@@ -9,7 +9,8 @@ import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 
 /// Invariant `V-uncordon`: the operator uncordons a node only for a NodeWright that has a cordon
-/// annotation on it, and only if no other NodeWright has one.
+/// annotation on it or has left its cordon to a quarantine, and only if no other NodeWright has
+/// one.
 final class UncordonInvariant implements Invariant {
 
   @Override
@@ -29,7 +30,8 @@ final class UncordonInvariant implements Invariant {
     }
     findings.checked(id());
     String own = ClientNames.nodeWright(change.who()).map(Keys::cordon).orElse("");
-    if (!NullDefaults.map(before.getMetadata().getAnnotations()).containsKey(own)) {
+    Map<String, String> annotations = NullDefaults.map(before.getMetadata().getAnnotations());
+    if (!annotations.containsKey(own) && !annotations.containsKey(Keys.UNCORDON_AFTER_QUARANTINE)) {
       findings.violated(
           id(),
           context.at(),
@@ -47,7 +49,10 @@ final class UncordonInvariant implements Invariant {
   static boolean held(Map<String, String> annotations) {
     return annotations.keySet().stream()
         .anyMatch(
-            key -> key.startsWith(Keys.cordon("")) || key.equals(Keys.RUNTIME_REQUIRED_CORDON));
+            key ->
+                key.startsWith(Keys.cordon(""))
+                    || key.equals(Keys.RUNTIME_REQUIRED_CORDON)
+                    || key.equals(Keys.UNCORDON_AFTER_QUARANTINE));
   }
 
   static boolean cordoned(Node node) {

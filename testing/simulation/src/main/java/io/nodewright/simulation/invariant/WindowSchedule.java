@@ -6,12 +6,15 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// When the windows of a scenario's MaintenancePolicies are open: by schedule, unless a user has
-/// closed them.
+/// closed them or overridden a policy.
 final class WindowSchedule {
 
   private final MaintenanceCalendar night;
@@ -20,6 +23,10 @@ final class WindowSchedule {
 
   /// The periods in which a user keeps the windows closed, as a map from start to end.
   private final NavigableMap<Instant, Instant> closed = new TreeMap<>();
+
+  private final List<Overridden> overrides = new ArrayList<>();
+
+  private record Overridden(UserAction.OverridePolicy command, Instant from) {}
 
   WindowSchedule(Scenario scenario) {
     night = scenario.maintenance().night();
@@ -38,8 +45,23 @@ final class WindowSchedule {
         } else if (!on && !open) {
           closed.put(closed.lastKey(), at);
         }
+      } else if (each
+          instanceof Disturbance.TimedAction(int _, var from, UserAction.OverridePolicy command)) {
+        overrides.add(new Overridden(command, scenario.begin().plus(from)));
       }
     }
+  }
+
+  /// The overrides that the operator may have seen in effect at any time in that period.
+  Stream<UserAction.OverridePolicy> overrides(Instant from, Instant to) {
+    return overrides.stream()
+        .filter(each -> !each.from().isAfter(to))
+        .filter(each -> each.from().plus(each.command().lasts()).plus(skew).isAfter(from))
+        .map(Overridden::command);
+  }
+
+  boolean mayBeOverridden(String policy, Instant from, Instant to) {
+    return overrides(from, to).anyMatch(each -> each.policy().equals(policy));
   }
 
   /// Whether the operator may have seen an open window at any time in that period.

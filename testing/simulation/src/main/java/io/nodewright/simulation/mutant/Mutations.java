@@ -53,7 +53,7 @@ final class Mutations {
     Decision decision =
         inspections.decision(
             drains.decision(engine.decide(seen, nodeWright, now, memory, maxStarts)));
-    decision = evidence.decision(seen, decision);
+    decision = new ReleaseMutations(safeguards).decision(seen, evidence.decision(seen, decision));
     if (!safeguards.on(Safeguard.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
     }

@@ -57,6 +57,12 @@ public enum Safeguard {
   CORDON_KEPT_AT_RESET("cordon-kept-at-reset"),
   /// A cordon that someone else lifts early is put back.
   CORDON_RESTORED("cordon-restored"),
+  /// A node stays cordoned after a stage has failed under its cordon.
+  FAILED_NODE_KEPT("failed-node-kept"),
+  /// An ignored node is not uncordoned.
+  IGNORED_NODE_KEPT("ignored-node-kept"),
+  /// A quarantined node is not uncordoned.
+  QUARANTINE("quarantine"),
   /// An interrupt fails only after its allowed restarts.
   RESTART_ALLOWANCE("restart-allowance"),
   /// A stage waits for all earlier NodeWrights on its node.

@@ -24,6 +24,9 @@ import java.util.function.BooleanSupplier;
 /// starts with an empty disk.
 public final class Host {
 
+  /// The config key in which a reboot request lists the boots that it is to end.
+  public static final String BOOT_IDS = "boot-ids";
+
   private final List<StageRun> begun = new ArrayList<>();
   private final List<StageRun> worked = new ArrayList<>();
   private final List<StageRun> checked = new ArrayList<>();
@@ -35,6 +38,7 @@ public final class Host {
   private final List<Listener> listeners = new ArrayList<>();
   private final ImageCache images = new ImageCache();
   private Activation activation = Activation.INTERRUPT;
+  private String bootId = "";
 
   /// Registers a listener, which is called synchronously as stages progress.
   public void listen(Listener listener) {
@@ -103,6 +107,10 @@ public final class Host {
 
   /// What the host needs to put these files into effect. Never [Activation#VARYING].
   Activation activation(InstalledFiles files) {
+    String requested = files.config().get(BOOT_IDS);
+    if (requested != null) {
+      return requested.lines().anyMatch(bootId::equals) ? Activation.INTERRUPT : Activation.LIVE;
+    }
     return activation == Activation.VARYING
         ? new SeededRandom(0)
             .pick(
@@ -110,6 +118,12 @@ public final class Host {
                 files.version(),
                 files.config())
         : activation;
+  }
+
+  /// Whether the host is known in advance to need a drain before it can run with these files.
+  public boolean needsDrain(PackageInstallKey installation, InstalledFiles files) {
+    return !loaded(installation, files)
+        && EnumSet.of(Activation.INTERRUPT, Activation.DRAIN).contains(activation(files));
   }
 
   /// Whether the kernel and all services run with these files.
@@ -149,7 +163,8 @@ public final class Host {
     return agentState.computeIfAbsent(nodeWright, _ -> new MemoryStateTree(clock));
   }
 
-  void booted() {
+  void booted(String id) {
+    bootId = id;
     running.booted(installed());
   }
 

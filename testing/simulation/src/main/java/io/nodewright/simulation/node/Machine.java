@@ -76,7 +76,7 @@ public final class Machine {
     if (!on && !decommissioned && bootable) {
       on = true;
       boots++;
-      host.booted();
+      host.booted(bootId());
       kubelet.start(true, statusAfter);
     }
   }

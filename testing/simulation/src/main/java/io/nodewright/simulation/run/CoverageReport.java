@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// How often each fault, user action and invariant was exercised. A zero in a long run is a
 /// coverage gap.
@@ -62,6 +64,7 @@ public final class CoverageReport {
           "V-generation",
           "V-cordon",
           "V-uncordon",
+          "V-release",
           "V-disruption",
           "V-drained",
           "V-exclusive",
@@ -162,12 +165,17 @@ public final class CoverageReport {
           "action LeaderTakeover",
           "action Taint",
           "action Undo",
+          "action Deselect",
+          "action OverridePolicy",
+          "action Quarantine",
+          "action RequestReboot",
           "action Verify",
           "action EditHost",
           "action Approve");
 
   private final FaultCounts faults = new FaultCounts();
   private final SortedMap<String, Long> checked = new TreeMap<>();
+  private final SortedMap<String, Long> excused = new TreeMap<>();
 
   void add(FaultCounts of) {
     faults.add(of);
@@ -175,19 +183,32 @@ public final class CoverageReport {
 
   void add(Findings of) {
     of.checked().forEach((id, count) -> checked.merge(id, count, Long::sum));
+    of.excused().forEach((id, count) -> excused.merge(id, count, Long::sum));
   }
 
   void add(CoverageReport of) {
     faults.add(of.faults);
     of.checked.forEach((id, count) -> checked.merge(id, count, Long::sum));
+    of.excused.forEach((id, count) -> excused.merge(id, count, Long::sum));
   }
 
-  List<String> lines() {
+  List<String> faultLines() {
     List<String> lines = new ArrayList<>();
     lines.add("faults and user actions:");
     faults.byName().forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
-    lines.add("invariant checks:");
-    checked.forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
+    return lines;
+  }
+
+  List<String> invariantLines() {
+    List<String> lines = new ArrayList<>();
+    lines.add("%-24s %10s %10s".formatted("invariant", "checked", "excused"));
+    SortedSet<String> ids = new TreeSet<>(checked.keySet());
+    ids.addAll(excused.keySet());
+    for (String id : ids) {
+      lines.add(
+          "%-24s %10d %10d"
+              .formatted(id, checked.getOrDefault(id, 0L), excused.getOrDefault(id, 0L)));
+    }
     return lines;
   }
 

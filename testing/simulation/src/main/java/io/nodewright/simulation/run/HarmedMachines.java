@@ -7,15 +7,15 @@ import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /// Applies each [Fault.HarmfulConfig] to the machines that run it, and replaces them as a cloud's
 /// node auto-repair does.
 final class HarmedMachines {
 
   private final SimulatedSystem system;
-  private final Set<Machine> harmed = new HashSet<>();
+  private final Map<Machine, Host.PackageInstallKey> harmed = new HashMap<>();
 
   HarmedMachines(SimulatedSystem system) {
     this.system = system;
@@ -31,8 +31,8 @@ final class HarmedMachines {
           && window.fault() instanceof Fault.HarmfulConfig fault
           && window.covers(now)) {
         if (!run.config().containsValue(fault.text())) {
-          heal(machine);
-        } else if (harmed.add(machine)) {
+          heal(machine, run.installation());
+        } else if (harmed.putIfAbsent(machine, run.installation()) == null) {
           harm(machine, fault);
         }
       }
@@ -41,12 +41,12 @@ final class HarmedMachines {
 
   /// Ends all harm. The users' own recovery then starts the machines and removes their labels.
   void recover() {
-    harmed.forEach(machine -> machine.setBootable(true));
+    harmed.keySet().forEach(machine -> machine.setBootable(true));
     harmed.clear();
   }
 
-  private void heal(Machine machine) {
-    if (harmed.remove(machine)) {
+  private void heal(Machine machine, Host.PackageInstallKey installation) {
+    if (harmed.remove(machine, installation)) {
       machine.setBootable(true);
       system.users().perform(new UserAction.FailHealthCheck(machine.name(), false));
     }
@@ -87,7 +87,8 @@ final class HarmedMachines {
             after,
             "harm",
             () -> {
-              if (harmed.contains(machine) && system.cluster().machines().containsValue(machine)) {
+              if (harmed.containsKey(machine)
+                  && system.cluster().machines().containsValue(machine)) {
                 effect.run();
               }
             });

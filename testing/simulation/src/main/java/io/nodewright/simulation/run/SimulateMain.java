@@ -28,19 +28,20 @@ public final class SimulateMain {
 
         --seeds N     number of seeds (default: 200)
         --from S      first seed (default: 0)
-        --report      count how often each fault and invariant was exercised (implied by 5000 seeds).
+        --report      count how often each fault was injected (implied by 5000 seeds).
                       With 50000 seeds or more, a count of zero fails the run
         --most V      stop after V failing seeds (default: 5)
         --seed S      print the timeline of one seed
         --without ..  omit these disturbances from that seed
-        --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), both,
-                      budgets, maintenance, changes (edits, downgrades, resets, lost statuses),
-                      rollbacks (approvals, onFailure, undo)
-                      inspections (preflight, when: Required, recheck)
+        --only KIND   give every scenario a feature: interrupts, rollouts (policies, ordering,
+                      taints), both, budgets, maintenance, changes (edits, downgrades, resets),
+                      rollbacks (approvals, onFailure, undo),
+                      inspections (preflight, when: Required, recheck),
                       remedies (for a failing shared interrupt),
                       harm (a change that breaks hosts, with node auto-repair),
                       controllers (a webhook, a Job cleaner, full nodes, a load balancer),
                       drains (foreign uncordons, slow evictions, pods that return),
+                      holds (deselection, pause, ignore, quarantine), overrides, reboots,
                       or scheduling (Rolling, LeastDisruptive, groupBy)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
@@ -118,8 +119,9 @@ public final class SimulateMain {
     double seconds = (System.nanoTime() - begun) / 1e9;
     CoverageReport report = tally.report();
     if (options.report() || tally.seeds() >= REPORT_THRESHOLD) {
-      report.lines().forEach(out::println);
+      report.faultLines().forEach(out::println);
     }
+    report.invariantLines().forEach(out::println);
     boolean meetsAll =
         tally.seeds() >= COVERAGE_THRESHOLD
             && options.mutant() == null

@@ -33,7 +33,8 @@ final class BudgetGenerator {
         base.nodeWrights().stream().map(each -> limited(each, budget)).toList(),
         base.workloads(),
         withTaints(nodes),
-        base.faultsEnd());
+        base.faultsEnd(),
+        base.maintenance());
   }
 
   private static NodeWright limited(NodeWright from, int count) {

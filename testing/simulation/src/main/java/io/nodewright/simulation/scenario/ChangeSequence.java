@@ -31,7 +31,7 @@ final class ChangeSequence {
   private int draws;
   private int major = 1;
 
-  ChangeSequence(SeededRandom random, Scenario base) {
+  private ChangeSequence(SeededRandom random, Scenario base) {
     this.random = random;
     this.base = base;
     NodeWright chosen = random.pick(base.nodeWrights(), "nodewright");
@@ -43,8 +43,15 @@ final class ChangeSequence {
     this.nextId = Disturbance.nextId(all);
   }
 
+  static Scenario extend(SeededRandom random, Scenario base) {
+    Scenario changed = new ChangeSequence(random, base).with(2 + random.roll(5, "length"));
+    return random.roll(2, "slow drains") == 0
+        ? changed.withFault(new Fault.SlowShutdown("web"))
+        : changed;
+  }
+
   /// The scenario with `changes` more changes, lengthened so that they all fit.
-  Scenario with(int changes) {
+  private Scenario with(int changes) {
     now = between(2, 90);
     for (int i = 0; i < changes; i++) {
       if (!base.maintenance().limits().isEmpty() && roll(3) == 0) {

@@ -16,14 +16,7 @@ final class DrainGenerator {
 
   private DrainGenerator() {}
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("drains");
-    Scenario base =
-        switch (random.roll(4, "base")) {
-          case 0 -> MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size));
-          case 1 -> ScenarioGenerator.withBoth(seed, size);
-          default -> ScenarioGenerator.interrupting(seed, size);
-        };
+  static Scenario extend(SeededRandom random, Scenario base) {
     base.nodeWrights().stream()
         .filter(each -> random.roll(3, "taints", each.getMetadata().getName()) > 0)
         .forEach(DrainGenerator::taintPendingNodes);
@@ -51,7 +44,7 @@ final class DrainGenerator {
       workloads.add(new Workload("helper", Workload.Type.RETURNING, 1, 0, 5, false));
     }
     return new Scenario(
-        seed,
+        base.seed(),
         base.settings(),
         base.nodes(),
         base.policies(),

@@ -14,18 +14,21 @@ import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Generates a scenario in which a NodeWright with `pauseAt` or `onFailure` rolls out a change that
-/// harms every host. The harm always shows within the soak, so no node can pass.
+/// Adds a NodeWright with `pauseAt` or `onFailure`, which rolls out a change that harms every host.
+/// The harm always shows within the soak, so no node can pass. The scenario's other disturbances
+/// are postponed until that change.
 final class HarmGenerator {
 
-  private static final String NODEWRIGHT = "alpha";
-  private static final String PACKAGE = "aide";
-  private static final String FIRST = "first";
+  static final String NODEWRIGHT = "omega";
+  private static final String PACKAGE = "tuning";
+  private static final String FIRST = "initial";
   private static final int SOAK_SECONDS = 120;
 
   /// How the harmful config reaches the hosts.
@@ -38,6 +41,7 @@ final class HarmGenerator {
   }
 
   private final SeededRandom random;
+  private final Scenario base;
   private final Delivery delivery;
   private final Fault.Harm harm;
   private final List<Scenario.NodePlan> nodes;
@@ -46,27 +50,29 @@ final class HarmGenerator {
   private final Duration end;
   private final boolean threshold;
 
-  private HarmGenerator(SeededRandom random) {
+  HarmGenerator(SeededRandom random, Scenario base) {
     this.random = random;
+    this.base = base;
     delivery =
         random.roll(3, "edit") == 0
             ? Delivery.EDIT
             : random.pick(List.of(Delivery.values()), "delivery");
     harm = random.pick(List.of(Fault.Harm.values()), "harm");
     nodes =
-        IntStream.range(0, 3 + random.roll(2, "nodes"))
-            .mapToObj(i -> new Scenario.NodePlan("n" + i, i == 0 ? "west" : "east"))
+        IntStream.range(0, Math.max(3, base.nodes().size()))
+            .mapToObj(
+                i ->
+                    new Scenario.NodePlan(
+                        i < base.nodes().size() ? base.nodes().get(i).name() : "h" + i,
+                        i == 0 ? "west" : "east"))
             .toList();
     start = Duration.ofMinutes(5L * nodes.size());
-    end = start.plusMinutes(20);
+    end = start.plus(Collections.max(List.of(Duration.ofMinutes(20), base.faultsEnd())));
     threshold = random.roll(4, "threshold") == 0;
   }
 
-  static Scenario of(long seed) {
-    return new HarmGenerator(new SeededRandom(seed).part("harm")).scenario(seed);
-  }
-
-  private Scenario scenario(long seed) {
+  Scenario scenario() {
+    base.disturbances().stream().filter(each -> !curesHarm(each)).forEach(this::postpone);
     for (int minute = 1; minute < start.toMinutes(); minute++) {
       at(Duration.ofMinutes(minute), new UserAction.Approve(NODEWRIGHT));
     }
@@ -84,7 +90,7 @@ final class HarmGenerator {
     boolean needsPolicy =
         harm == Fault.Harm.FAILING_HEALTH_CHECK || harm == Fault.Harm.DEAD_KUBELET;
     return new Scenario(
-        seed,
+        base.seed(),
         new Scenario.Settings(
             1,
             Duration.ofSeconds(random.pick(List.of(120, 600), "timeout")),
@@ -92,14 +98,35 @@ final class HarmGenerator {
             Duration.ofMinutes(5),
             false),
         nodes,
-        threshold ? List.of(deploymentPolicy()) : List.of(),
-        List.of(nodeWright()),
+        threshold ? with(base.policies(), deploymentPolicy()) : base.policies(),
+        with(base.nodeWrights(), nodeWright()),
         List.of(new Workload("web", Workload.Type.REPLICAS, 4, 0, 5, false)),
         all,
         end,
-        needsPolicy || random.roll(2, "policy") == 0
+        needsPolicy || !base.maintenance().limits().isEmpty() || random.roll(2, "policy") == 0
             ? new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of(policy))
             : MaintenanceSetup.NONE);
+  }
+
+  private static <T> List<T> with(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
+  }
+
+  /// Whether the disturbance would let a harmed node pass.
+  private static boolean curesHarm(Disturbance disturbance) {
+    return disturbance instanceof Disturbance.TimedAction(_, _, UserAction action)
+        && (action instanceof UserAction.FailHealthCheck
+            || action instanceof UserAction.RestartKubelet);
+  }
+
+  private void postpone(Disturbance disturbance) {
+    all.add(
+        switch (disturbance) {
+          case Disturbance.TimedAction(int id, Duration from, UserAction action) ->
+              new Disturbance.TimedAction(id, start.plus(from), action);
+          case Disturbance.FaultWindow(int id, Duration from, Duration to, Fault fault) ->
+              new Disturbance.FaultWindow(id, start.plus(from), start.plus(to), fault);
+        });
   }
 
   private DeploymentPolicy deploymentPolicy() {
@@ -133,7 +160,7 @@ final class HarmGenerator {
                 0,
                 "",
                 false,
-                100,
+                delivery == Delivery.EDIT && random.roll(3, "last") == 0 ? 1_000 : 1,
                 "node",
                 false,
                 Map.of(PACKAGE, draft.definition()))

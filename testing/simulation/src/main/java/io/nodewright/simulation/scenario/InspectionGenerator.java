@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Adds `preflight`, `when: Required` and `recheck` to a scenario of another kind, along with hand
-/// edits, `verify` requests and the faults that inspections must survive.
+/// Adds `preflight`, `when: Required` and `recheck` to a scenario, along with hand edits, `verify`
+/// requests and the faults that inspections must survive.
 final class InspectionGenerator {
 
   private static final List<String> INSPECTIONS =
@@ -33,7 +33,7 @@ final class InspectionGenerator {
   private final Duration end;
   private int draws;
 
-  private InspectionGenerator(SeededRandom random, Scenario base) {
+  InspectionGenerator(SeededRandom random, Scenario base) {
     this.random = random;
     this.base = base;
     this.all = new ArrayList<>(base.disturbances());
@@ -41,20 +41,7 @@ final class InspectionGenerator {
     this.end = base.faultsEnd().plusSeconds(random.roll(300, "longer"));
   }
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("inspections");
-    Scenario base =
-        switch (random.roll(8, "base")) {
-          case 0, 1, 2 -> ChangeScenarioGenerator.of(seed, size);
-          case 3, 4 -> RollbackGenerator.of(seed, size);
-          case 5 -> MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size));
-          case 6 -> ScenarioGenerator.underBudget(seed, size);
-          default -> ScenarioGenerator.withBoth(seed, size);
-        };
-    return new InspectionGenerator(random, base).scenario();
-  }
-
-  private Scenario scenario() {
+  Scenario scenario() {
     List<NodeWright> nodeWrights = base.nodeWrights().stream().map(this::inspected).toList();
     for (Scenario.NodePlan node : base.nodes()) {
       at(

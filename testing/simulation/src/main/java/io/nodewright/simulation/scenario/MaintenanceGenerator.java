@@ -12,8 +12,7 @@ final class MaintenanceGenerator {
 
   private MaintenanceGenerator() {}
 
-  static Scenario extend(Scenario base) {
-    SeededRandom random = new SeededRandom(base.seed()).part("maintenance");
+  static Scenario extend(SeededRandom random, Scenario base) {
     List<Scenario.NodePlan> nodes = new ArrayList<>(base.nodes());
     while (nodes.size() < MIN_NODES) {
       nodes.add(new Scenario.NodePlan("p" + nodes.size(), nodes.size() % 2 == 0 ? "east" : "west"));

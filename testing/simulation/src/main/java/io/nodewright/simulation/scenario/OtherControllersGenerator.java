@@ -10,12 +10,7 @@ import java.util.List;
 final class OtherControllersGenerator {
   private OtherControllersGenerator() {}
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("other controllers");
-    Scenario base =
-        random.roll(3, "base") == 0
-            ? MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size))
-            : InspectionGenerator.of(seed, size);
+  static Scenario extend(SeededRandom random, Scenario base) {
     Duration end = base.faultsEnd().plusMinutes(random.pick(List.of(0, 3, 15), "longer"));
     List<Disturbance> all = new ArrayList<>(base.disturbances());
     all.add(

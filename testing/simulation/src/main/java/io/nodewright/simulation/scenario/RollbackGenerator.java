@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Generates a scenario in which a NodeWright with `spec.rollout` gets changes that may fail. They
-/// are approved, undone or rolled back, among other changes and faults.
+/// Gives a NodeWright `spec.rollout`, and changes that may fail. They are approved, undone or
+/// rolled back, among other changes and faults.
 final class RollbackGenerator {
   private static final List<String> INTERRUPTS = List.of("reboot", "service", "restartAllServices");
 
@@ -27,7 +27,7 @@ final class RollbackGenerator {
   private int draws;
   private int major = 10;
 
-  private RollbackGenerator(SeededRandom random, Scenario base) {
+  RollbackGenerator(SeededRandom random, Scenario base) {
     this.random = random;
     this.base = base;
     NodeWright chosen = pick(base.nodeWrights());
@@ -37,18 +37,7 @@ final class RollbackGenerator {
     this.all = new ArrayList<>(base.disturbances());
   }
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("rollbacks");
-    Scenario cluster = ChangeScenarioGenerator.cluster(random.part("cluster"), seed, size);
-    return new RollbackGenerator(
-            random,
-            random.roll(3, "policy") == 0
-                ? new RolloutGenerator(random.part("policy"), cluster).scenario()
-                : cluster)
-        .scenario();
-  }
-
-  private Scenario scenario() {
+  Scenario scenario() {
     approveFor(between(120, 400)); // usually long enough for the first revision to complete
     for (int changes = 1 + roll(3); changes > 0; changes--) {
       Duration from = now;

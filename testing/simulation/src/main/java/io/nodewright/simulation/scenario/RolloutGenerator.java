@@ -44,7 +44,8 @@ final class RolloutGenerator {
             nodeWrights(),
             of.workloads(),
             of.disturbances(),
-            of.faultsEnd());
+            of.faultsEnd(),
+            of.maintenance());
     List<Disturbance> all = new ArrayList<>(of.disturbances());
     int next = Disturbance.nextId(all);
     all.addAll(new RolloutDisturbances(random.part("troubles"), plain, next).all());

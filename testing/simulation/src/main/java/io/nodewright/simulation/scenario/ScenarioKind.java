@@ -3,47 +3,54 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 
-/// The kinds of scenario that `--only` selects.
+/// What `--only` selects: the features that every scenario has. A seed adds others at random.
 public enum ScenarioKind {
-  /// The default: a mixture of all kinds except [#MAINTENANCE].
-  ALL("all"),
-  /// Packages with interrupts, and workloads to drain. Scenarios are at most [ScenarioSize#MEDIUM].
-  INTERRUPTS("interrupts"),
+  ALL,
+  /// Packages with interrupts, and workloads to drain.
+  INTERRUPTS(Feature.INTERRUPTS),
   /// DeploymentPolicies, priorities and the runtime-required taint.
-  ROLLOUTS("rollouts"),
+  ROLLOUTS(Feature.ROLLOUTS),
   /// More nodes to interrupt than the budget allows at once, while another controller taints them.
-  BUDGETS("budgets"),
+  BUDGETS(Feature.BUDGETS),
   /// Interrupts under MaintenancePolicies, with an operator crash and two overlapping leaders.
-  MAINTENANCE("maintenance"),
-  /// A sequence of edits, downgrades, uninstalls and resets in a small cluster.
-  CHANGES("changes"),
-
-  /// Changes that fail, with `pauseAt`, `onFailure` and `rollout undo`, in a small cluster.
-  ROLLBACKS("rollbacks"),
-  /// Preflights, optional interrupts and rechecks, added to a small scenario of another kind.
-  INSPECTIONS("inspections"),
-  /// `Rolling`, `LeastDisruptive` and `groupBy`, added to a small scenario of another kind.
-  SCHEDULING("scheduling"),
-  /// A shared interrupt that one package's config breaks, and a remedy, in a small cluster.
-  REMEDIES("remedies"),
+  MAINTENANCE(Feature.MAINTENANCE),
+  /// A sequence of edits, downgrades, uninstalls and resets.
+  CHANGES(Feature.CHANGES),
+  /// Changes that fail, with `pauseAt`, `onFailure` and `rollout undo`.
+  ROLLBACKS(Feature.ROLLBACKS),
+  /// Preflights, optional interrupts and rechecks.
+  INSPECTIONS(Feature.INSPECTIONS),
+  /// `Rolling`, `LeastDisruptive` and `groupBy`.
+  SCHEDULING(Feature.SCHEDULING),
+  /// A shared interrupt that one package's config breaks, and a remedy.
+  REMEDIES(Feature.REMEDIES),
   /// A change that harms every host, with `pauseAt` or `onFailure`, and node auto-repair.
-  HARM("harm"),
+  HARM(Feature.HARM),
   /// A mutating webhook, a Job cleaner, full nodes and a load balancer.
-  CONTROLLERS("controllers"),
+  CONTROLLERS(Feature.CONTROLLERS),
   /// Foreign uncordons, slow evictions, pods that return, and `taintPendingNodes`.
-  DRAINS("drains"),
-  /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
-  BOTH("both");
+  DRAINS(Feature.DRAINS),
+  /// Nodes that are deselected, ignored or quarantined, and NodeWrights that are paused or
+  /// disabled.
+  HOLDS(Feature.HOLDS),
+  /// `maintenance-policy override`.
+  OVERRIDES(Feature.OVERRIDES),
+  /// `node reboot`.
+  REBOOTS(Feature.REBOOTS),
+  BOTH(Feature.INTERRUPTS, Feature.ROLLOUTS);
 
-  private final String cliName;
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<Feature> required;
 
-  ScenarioKind(String cliName) {
-    this.cliName = cliName;
+  ScenarioKind(Feature... required) {
+    this.required = List.of(required);
   }
 
   public String cliName() {
-    return cliName;
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /// Parses a command-line name.
@@ -51,7 +58,7 @@ public enum ScenarioKind {
   /// @throws IllegalArgumentException if it is unknown
   public static ScenarioKind of(String word) {
     for (ScenarioKind each : values()) {
-      if (each.cliName.equals(word)) {
+      if (each.cliName().equals(word)) {
         return each;
       }
     }
@@ -66,49 +73,20 @@ public enum ScenarioKind {
   }
 
   public Scenario scenario(long seed) {
-    Scenario scenario = ReorderingGenerator.extend(base(seed));
+    ScenarioSize size = size(seed);
+    Scenario scenario = ScenarioGenerator.of(seed, size);
+    for (Feature each : Feature.of(seed, size, required)) {
+      scenario = each.addTo(scenario);
+    }
+    scenario = ReorderingGenerator.extend(scenario);
     return new SeededRandom(seed).roll(3, "skewed clocks") == 0
         ? scenario.withFault(new Fault.SkewedClocks(Duration.ofMinutes(5)))
         : scenario;
   }
 
-  private Scenario base(long seed) {
-    return switch (this) {
-      case ALL -> ScenarioGenerator.of(seed);
-      case INTERRUPTS -> ScenarioGenerator.interrupting(seed, size(seed));
-      case ROLLOUTS -> ScenarioGenerator.rollingOut(seed, size(seed));
-      case BUDGETS -> ScenarioGenerator.underBudget(seed, size(seed));
-      case MAINTENANCE ->
-          MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
-      case CHANGES -> ChangeScenarioGenerator.of(seed, size(seed));
-      case ROLLBACKS -> RollbackGenerator.of(seed, size(seed));
-      case INSPECTIONS -> InspectionGenerator.of(seed, size(seed));
-      case SCHEDULING -> SchedulingGenerator.of(seed, size(seed));
-      case REMEDIES -> SharedInterruptGenerator.of(seed, size(seed));
-      case HARM -> HarmGenerator.of(seed);
-      case CONTROLLERS -> OtherControllersGenerator.of(seed, size(seed));
-      case DRAINS -> DrainGenerator.of(seed, size(seed));
-      case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
-    };
-  }
-
   /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
   public ScenarioSize size(long seed) {
     ScenarioSize size = ScenarioSize.of(new SeededRandom(seed));
-    if ((this == CHANGES
-            || this == ROLLBACKS
-            || this == INSPECTIONS
-            || this == SCHEDULING
-            || this == REMEDIES
-            || this == HARM
-            || this == CONTROLLERS
-            || this == DRAINS)
-        && size != ScenarioSize.TINY) {
-      return ScenarioSize.SMALL;
-    }
-    return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE)
-            && size == ScenarioSize.LARGE
-        ? ScenarioSize.MEDIUM
-        : size;
+    return required.stream().allMatch(each -> each.fits(size)) ? size : ScenarioSize.SMALL;
   }
 }

@@ -8,22 +8,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Adds `strategy`, `nodeOrder` and `groupBy` to a scenario of another kind, and may edit them in
-/// mid-rollout.
+/// Adds `strategy`, `nodeOrder` and `groupBy` to a scenario, and may edit them in mid-rollout.
 final class SchedulingGenerator {
   private SchedulingGenerator() {}
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("scheduling");
-    Scenario base =
-        switch (random.roll(8, "base")) {
-          case 0 -> ChangeScenarioGenerator.of(seed, size);
-          case 1, 2 -> RollbackGenerator.of(seed, size);
-          case 3 -> InspectionGenerator.of(seed, size);
-          case 4, 5 -> MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size));
-          case 6 -> ScenarioGenerator.underBudget(seed, size);
-          default -> ScenarioGenerator.withBoth(seed, size);
-        };
+  static Scenario extend(SeededRandom random, Scenario base) {
     List<Disturbance> all = new ArrayList<>(base.disturbances());
     for (NodeWright each : base.nodeWrights()) {
       String name = each.getMetadata().getName();

@@ -19,11 +19,9 @@ public final class SharedInterruptGenerator {
 
   private SharedInterruptGenerator() {}
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("shared interrupts");
-    Scenario base = ScenarioGenerator.interrupting(seed, size);
+  static Scenario extend(SeededRandom random, Scenario base) {
     return extend(
-        random.roll(3, "undisturbed") == 0 ? base.with(List.of()) : base,
+        base,
         random.pick(PACKAGES, "culprit"),
         random.pick(List.of(InterruptRemedy.values()), "remedy"),
         random.between(Duration.ofSeconds(30), Duration.ofMinutes(3), "at"));

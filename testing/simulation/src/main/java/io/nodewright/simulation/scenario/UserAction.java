@@ -107,7 +107,17 @@ public sealed interface UserAction {
   /// Widens a NodeWright's selector to all nodes.
   record SelectAllNodes(String nodeWright) implements UserAction {}
 
+  /// Excludes one node from a NodeWright's selector, or ends all such exclusions.
+  record Deselect(String nodeWright, String node, boolean on) implements UserAction {}
+
   // Commands of the kubectl plugin.
+
+  /// The plugin's `maintenance-policy override` command.
+  record OverridePolicy(String policy, Duration lasts, boolean ignoreLimits)
+      implements UserAction {}
+
+  /// The plugin's `node reboot` command. If `node` is empty, it reboots all nodes.
+  record RequestReboot(String nodeWright, String node, int maxUnavailable) implements UserAction {}
 
   /// The plugin's `package rerun` command. If `stage` is empty, the package starts over.
   record Rerun(String nodeWright, String name, String stage, String node) implements UserAction {}
@@ -163,6 +173,11 @@ public sealed interface UserAction {
 
   /// Sets or clears `unschedulable`.
   record Cordon(String node, boolean on) implements UserAction {}
+
+  /// NVSentinel quarantines a node, or ends that. It lifts only a cordon that it has placed.
+  record Quarantine(String node, boolean on) implements UserAction {
+    public static final String KEY = "quarantineHealthEventIsCordoned";
+  }
 
   /// Sets or clears the ignore label.
   record Ignore(String node, boolean on) implements UserAction {}

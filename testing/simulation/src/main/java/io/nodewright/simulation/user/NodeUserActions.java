@@ -5,6 +5,10 @@ import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.WaitSummary;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.node.LabelHealthCheck;
 import io.nodewright.simulation.node.Machine;
@@ -20,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -213,13 +218,44 @@ final class NodeUserActions {
 
   void uncordon() {
     for (Node node : client.list(Kind.NODE)) {
-      boolean ours =
-          NullDefaults.map(node.getMetadata().getAnnotations()).keySet().stream()
-              .anyMatch(key -> key.startsWith(Keys.cordon("")));
-      if (!ours && Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
+      if (!heldByNodeWright(node) && Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
         cordon(node.getMetadata().getName(), false);
       }
     }
+  }
+
+  /// Lifts the cordons that are left to a person: those of `runtimeRequiredCordonAfter`, and those
+  /// that a published wait names.
+  void uncordonHandedOver() {
+    client.list(Kind.NODE).stream()
+        .filter(node -> !heldByNodeWright(node))
+        .map(Node::getMetadata)
+        .filter(
+            each ->
+                NullDefaults.map(each.getAnnotations()).containsKey(Keys.RUNTIME_REQUIRED_CORDON))
+        .forEach(each -> cordon(each.getName(), false));
+    for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
+      NodeWrightViews.of(each).status().waits().stream()
+          .map(WaitSummary::first)
+          .filter(wait -> wait.reason() == Reason.DESELECTED)
+          .forEach(wait -> cordon(wait.node(), false));
+    }
+  }
+
+  /// Ignores those nodes until the next call, because other NodeWrights may still need them.
+  void toggleIgnored(Set<String> names) {
+    for (Node node : client.list(Kind.NODE)) {
+      String name = node.getMetadata().getName();
+      boolean ignored = Keys.ignored(node.getMetadata().getLabels());
+      if (ignored || names.contains(name)) {
+        ignore(name, !ignored);
+      }
+    }
+  }
+
+  private static boolean heldByNodeWright(Node node) {
+    return NullDefaults.map(node.getMetadata().getAnnotations()).keySet().stream()
+        .anyMatch(key -> key.startsWith(Keys.cordon("")));
   }
 
   private void repair(CorruptedRecord known) {

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.user;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.nodewright.api.Keys;
 import io.nodewright.api.internal.NullDefaults;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -107,6 +109,23 @@ final class RolloutCommands {
             nodeWright -> annotated(nodeWright, Keys.DISMISSED, uids));
       }
     }
+  }
+
+  /// The deselected nodes that still count in a rollout, until a person ignores them.
+  Set<String> deselectedAttempts() {
+    Set<String> found = new TreeSet<>();
+    for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
+      NodeWrightView view = NodeWrightViews.of(each);
+      client.list(Kind.CONTROLLER_REVISION).stream()
+          .flatMap(stored -> ControllerRevisions.view(stored).stream())
+          .filter(revision -> revision.nodeWright().equals(view.name()))
+          .flatMap(revision -> revision.state().attempts().entries().values().stream())
+          .flatMap(entry -> client.get(Kind.NODE, entry.node()).stream())
+          .map(Node::getMetadata)
+          .filter(node -> !view.spec().nodeSelector().matches(node.getLabels()))
+          .forEach(node -> found.add(node.getName()));
+    }
+    return found;
   }
 
   void approveAll() {

@@ -1,5 +1,8 @@
 package io.nodewright.simulation.user;
 
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
@@ -16,7 +19,9 @@ import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ObjectPart;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -216,6 +221,23 @@ final class SpecEdits {
 
   void selectAllNodes(String nodeWright) {
     spec(nodeWright, from -> from.toBuilder().nodeSelectors(null).build());
+  }
+
+  void deselect(UserAction.Deselect edit) {
+    spec(
+        edit.nodeWright(),
+        from -> {
+          LabelSelectorBuilder selector =
+              new LabelSelectorBuilder(
+                      Objects.requireNonNullElseGet(from.nodeSelectors(), LabelSelector::new))
+                  .withMatchExpressions(List.of());
+          if (edit.on()) {
+            selector.addToMatchExpressions(
+                new LabelSelectorRequirement(
+                    "kubernetes.io/hostname", "NotIn", List.of(edit.node())));
+          }
+          return from.toBuilder().nodeSelectors(selector.build()).build();
+        });
   }
 
   void setOrder(UserAction.SetPriorityAndSequencing edit) {

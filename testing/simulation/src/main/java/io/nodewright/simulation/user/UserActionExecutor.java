@@ -20,6 +20,8 @@ public final class UserActionExecutor {
   private final ConfigEdits config;
   private final Recreations recreations;
   private final MaintenanceEdits maintenance;
+  private final RebootRequests reboots;
+  private final Quarantines quarantines;
   private final NodeStateCommands records;
   private final NodeWrightCommands commands;
   private final RolloutCommands rollouts;
@@ -39,7 +41,9 @@ public final class UserActionExecutor {
     this.specs = new SpecEdits(scenario, cluster.server().as(PERSON));
     this.config = new ConfigEdits(specs);
     this.recreations = new Recreations(cluster.server(), queue, specs);
-    this.maintenance = new MaintenanceEdits(cluster.server().as(PERSON));
+    this.maintenance = new MaintenanceEdits(cluster.server().as(PERSON), queue);
+    this.reboots = new RebootRequests(cluster.server().as(PERSON));
+    this.quarantines = new Quarantines(cluster.server().as("nvsentinel"));
     this.records = new NodeStateCommands(cluster.server().as(PERSON));
     this.commands = new NodeWrightCommands(cluster.server().as(PERSON), records);
     this.rollouts = new RolloutCommands(cluster.server().as(PERSON));
@@ -75,6 +79,7 @@ public final class UserActionExecutor {
   /// force-deletes stuck Pods.
   public void recover() {
     operators.shiftClocks(Duration.ZERO);
+    quarantines.endAll();
     nodes.recover();
     objects.recover();
     specs.recover();
@@ -87,9 +92,12 @@ public final class UserActionExecutor {
     nodes.uncordon();
   }
 
-  /// Resets rollouts that have stopped since [#recover], and approves those that wait.
+  /// Resets rollouts that have stopped since [#recover], and follows the remedies of those that
+  /// wait.
   public void recoverAgain() {
     commands.recover();
+    nodes.uncordonHandedOver();
+    nodes.toggleIgnored(rollouts.deselectedAttempts());
     rollouts.dismissAll();
     rollouts.approveAll();
     specs.recover();
@@ -125,6 +133,12 @@ public final class UserActionExecutor {
       case UserAction.DeletePolicy(String name) -> specs.deletePolicy(name);
       case UserAction.CreatePolicy(String name) -> specs.createPolicy(name);
       case UserAction.SelectAllNodes(String name) -> specs.selectAllNodes(name);
+      case UserAction.Deselect edit -> specs.deselect(edit);
+      case UserAction.OverridePolicy command -> maintenance.override(command);
+      case UserAction.RequestReboot command -> {
+        return reboots.request(command);
+      }
+      case UserAction.Quarantine(String node, boolean on) -> quarantines.set(node, on);
       case UserAction.SetScheduling edit -> specs.setScheduling(edit);
       case UserAction.SetPolicy edit -> specs.setPolicy(edit);
       case UserAction.SwitchPolicyOrBudget edit -> specs.followPolicy(edit);

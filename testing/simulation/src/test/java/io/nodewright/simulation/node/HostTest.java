@@ -86,7 +86,7 @@ class HostTest {
     host.restarted("unit");
     complete("1.0.0", "second", PackageStep.CONFIGURE);
 
-    host.booted();
+    host.booted("boot-2");
 
     assertEquals("second", configIn(RESTART));
     assertEquals("second", configIn(REBOOT));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that each safeguard is needed: a scenario passes with it, and fails an invariant without.
-@Tag("slow")
+@Tag("extended")
 class MutantsTest {
   /// Many scenarios depend on a race, so each is run with up to this many different timings.
   private static final int TIMINGS = 40;
@@ -57,6 +57,9 @@ class MutantsTest {
       TERMINATING_PODS,          V-drained,      DRAIN_WITH_STUCK_PODS, CONFIRMED_ABSENCE
       CORDON_KEPT_AT_RESET,      V-cordon,       REAPPLY_AFTER_OUR_OWN_REBOOT,
       CORDON_RESTORED,           V-cordon,       UNCORDONED_AT_BOOT,
+      FAILED_NODE_KEPT,          V-release,      STAGE_FAILS_AFTER_A_DRAIN,
+      IGNORED_NODE_KEPT,         V-release,      DRAINING_NODE_IS_IGNORED,
+      QUARANTINE,                V-release,      DRAINING_NODE_IS_QUARANTINED,
       RESTART_ALLOWANCE,         V-restarts,     INTERRUPT_FAILS_ONCE,
       SLOT_KEPT,                 V-disruption,   CORDONED_NODE_GETS_A_FOREIGN_TAINT,
       ORDER,                     V-order,        TWO_NODEWRIGHTS_IN_ORDER,

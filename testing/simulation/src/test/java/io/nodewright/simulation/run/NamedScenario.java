@@ -280,6 +280,13 @@ enum NamedScenario {
   UNHEALTHY_CONFIG_IS_ROLLED_BACK(RollbackScenarios.configFailsAHealthCheck("Rollback")),
   INTERMEDIATE_VERSION_IS_UNDONE(RollbackScenarios.canaryBootedAnIntermediateVersion()),
   STATUS_LOST_DURING_A_STOPPED_ROLLBACK(RollbackScenarios.statusLostDuringAStoppedRollback()),
+  STAGE_FAILS_AFTER_A_DRAIN(CordonScenarios.stageFailsAfterADrain()),
+  FAILED_NODE_IS_DESELECTED(CordonScenarios.failedNodeIsDeselected()),
+  DRAINING_NODE_IS_IGNORED(
+      CordonScenarios.duringADrain(new UserAction.Ignore("n0", true))
+          .at(9, new UserAction.KillOperator(ofSeconds(5)))),
+  DRAINING_NODE_IS_QUARANTINED(CordonScenarios.duringADrain(new UserAction.Quarantine("n0", true))),
+  WRITES_FAIL_AFTER_A_CONTESTED_CORDON(CordonScenarios.writesFailAfterAContestedCordon()),
   ONE_BATCH_PER_NODE(nodes(3).canaryPolicy()),
   CANARY_AWAITS_APPROVAL(nodes(4).budget(1).rollout("Stop", 1)),
   DEAD_CANARY_IS_REPLACED(RollbackScenarios.editPreventsBooting()),

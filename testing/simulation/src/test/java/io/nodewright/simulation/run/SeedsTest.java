@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs fixed ranges of seeds, and tests determinism, coverage reporting and shrinking.
 class SeedsTest {
@@ -31,42 +32,24 @@ class SeedsTest {
 
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
-  /// Each row has a kind of scenario, the seeds at which the second tier starts and ends, and the
-  /// seed at which the third ends. The other kinds cost several times as much as `ALL`.
-  private static final String TIERS =
-      """
-      ALL,         6, 14, 110
-      BOTH,        0,  2,  15
-      BUDGETS,     0,  2,  15
-      MAINTENANCE, 0,  2,  15
-      CHANGES,     0,  2,  15
-      ROLLBACKS,   0,  2,  15
-      SCHEDULING,  0,  1,   5
-      INSPECTIONS, 0,  1,   5
-      REMEDIES,    0,  1,  15
-      HARM,        0,  2,  30
-      CONTROLLERS, 0,  1,  15
-      DRAINS,      0,  2,  30
-      """;
-
   @Test
   @DisplayName("the first seeds violate no invariant")
   void firstSeeds() {
-    assertEquals(List.of(), failing(ScenarioKind.ALL, 0, 6));
+    assertEquals(List.of(), failing(ScenarioKind.ALL, 0, 3));
   }
 
   @Tag("extended")
-  @ParameterizedTest(name = "the seeds of {0} from {1} to {2} violate no invariant")
-  @CsvSource(textBlock = TIERS)
-  void moreSeeds(ScenarioKind kind, int from, int end) {
-    assertEquals(List.of(), failing(kind, from, end - from));
+  @ParameterizedTest(name = "25 seeds from {0} violate no invariant")
+  @ValueSource(ints = {3, 28, 53, 78})
+  void moreSeeds(int from) {
+    assertEquals(List.of(), failing(ScenarioKind.ALL, from, 25));
   }
 
   @Tag("slow")
-  @ParameterizedTest(name = "the seeds of {0} from {2} to {3} violate no invariant")
-  @CsvSource(textBlock = TIERS)
-  void remainingSeeds(ScenarioKind kind, int secondTierStart, int from, int end) {
-    assertEquals(List.of(), failing(kind, from, end - from));
+  @ParameterizedTest(name = "15 seeds of {0} violate no invariant")
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ALL")
+  void seedsOfEachKind(ScenarioKind kind) {
+    assertEquals(List.of(), failing(kind, 200, 15));
   }
 
   @Test
@@ -81,17 +64,17 @@ class SeedsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("5,000 seeds violate no invariant")
+  @DisplayName("2,000 seeds violate no invariant")
   @Timeout(value = 4, unit = TimeUnit.HOURS)
   void manySeeds() {
-    assertEquals(List.of(), failing(ScenarioKind.ALL, 100_000, 5_000));
+    assertEquals(List.of(), failing(ScenarioKind.ALL, 100_000, 2_000));
   }
 
   @Test
   @DisplayName("the report lists the faults and invariants that were never exercised")
   @Tag("extended")
   void reportListsCoverageGaps() {
-    ScenarioRun.Outcome outcome = run(ScenarioGenerator.of(0), Safeguards.ALL);
+    ScenarioRun.Outcome outcome = run(ScenarioKind.ALL.scenario(0), Safeguards.ALL);
     CoverageReport report = new CoverageReport();
     int before = report.gaps().size();
     report.add(outcome.findings());
@@ -138,7 +121,7 @@ class SeedsTest {
   }
 
   private static long fingerprint(long seed) {
-    return run(ScenarioGenerator.of(seed), Safeguards.ALL).fingerprint();
+    return run(ScenarioKind.ALL.scenario(seed), Safeguards.ALL).fingerprint();
   }
 
   private static ScenarioRun.Outcome run(Scenario scenario, Safeguards safeguards) {

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Generates a small cluster in which a [ChangeSequence] is likely to expose bugs. It has packages
+/// Makes a cluster into one in which a [ChangeSequence] is likely to expose bugs. It has packages
 /// with config interrupts, often a MaintenancePolicy, and sometimes `sequencing: all` or the
 /// runtime-required taint. Most clusters get no other faults, so rollouts advance between changes.
-final class ChangeScenarioGenerator {
+final class ConfigInterruptGenerator {
 
   private static final List<String> INTERRUPTS =
       List.of("reboot", "reboot", "service", "service", "restartAllServices", "noop");
@@ -21,34 +21,12 @@ final class ChangeScenarioGenerator {
   private final SeededRandom random;
   private final Scenario base;
 
-  private ChangeScenarioGenerator(SeededRandom random, Scenario base) {
+  ConfigInterruptGenerator(SeededRandom random, Scenario base) {
     this.random = random;
     this.base = base;
   }
 
-  static Scenario of(long seed, ScenarioSize size) {
-    SeededRandom random = new SeededRandom(seed).part("changes");
-    Scenario cluster = cluster(random, seed, size);
-    Scenario changed =
-        new ChangeSequence(random.part("sequence"), cluster).with(2 + random.roll(5, "length"));
-    return random.roll(2, "slow drains") == 0 ? withSlowDrains(changed) : changed;
-  }
-
-  /// The cluster without any changes.
-  static Scenario cluster(SeededRandom random, long seed, ScenarioSize size) {
-    return new ChangeScenarioGenerator(random, ScenarioGenerator.interrupting(seed, size))
-        .cluster();
-  }
-
-  private static Scenario withSlowDrains(Scenario of) {
-    List<Disturbance> all = new ArrayList<>(of.disturbances());
-    all.addFirst(
-        new Disturbance.FaultWindow(
-            Disturbance.nextId(all), Duration.ZERO, of.faultsEnd(), new Fault.SlowShutdown("web")));
-    return of.with(all);
-  }
-
-  private Scenario cluster() {
+  Scenario scenario() {
     boolean faults = random.roll(3, "faults") == 0;
     MaintenanceSetup maintenance = maintenance();
     List<Disturbance> disturbances = new ArrayList<>(faults ? base.disturbances() : List.of());
