@@ -134,7 +134,7 @@ class CordonOwnerTest extends RevisionFixture {
         .filter(
             action ->
                 action instanceof Action.RecordEvent recorded
-                    && recorded.event().reason().equals("InterruptStarted"))
+                    && recorded.event().action().equals("InterruptStarted"))
         .count();
   }
 }

@@ -160,10 +160,13 @@ final class PriorityOrderInvariant implements Invariant {
   }
 
   /// Whether `subject` may ignore `sequencing: all` on this node. Under a MaintenancePolicy, work
-  /// that has started may finish, because the other nodes may be waiting for this node's slot.
+  /// that has started may finish, and so may what it waits for here, because the other nodes may be
+  /// waiting for this node's slot.
   static boolean passesBarriers(CheckContext context, NodeWrightView subject, Node node) {
     return !context.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
-        && context.state().begun().on(subject.name(), node);
+        && context.state().nodeWrights().values().stream()
+            .filter(each -> each.name().equals(subject.name()) || earlier(subject, each))
+            .anyMatch(each -> context.state().begun().on(each.name(), node));
   }
 
   /// The nodes on which `other` must be complete before `subject` may start on this node.

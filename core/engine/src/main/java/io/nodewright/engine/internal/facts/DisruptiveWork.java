@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import java.util.stream.Stream;
 
 /// Tracks the work that needs a drained node. MaintenancePolicies apply only to such work.
 public final class DisruptiveWork {
@@ -58,13 +59,19 @@ public final class DisruptiveWork {
   /// Whether a later NodeWright keeps the node's slot until this one has run there. The node must
   /// then not wait for other nodes, which may need that slot.
   public static boolean awaitedHere(NodeContext node) {
+    return waitingHere(node).findAny().isPresent();
+  }
+
+  /// Those later NodeWrights.
+  public static Stream<NodeContext> waitingHere(NodeContext node) {
     ReconcileContext context = node.context();
-    return node.cordon().inEffect()
-        && usesPolicyBudget(node)
-        && context.snapshot().nodeWrights().values().stream()
-            .filter(other -> context.view().precedes(other) && !other.paused() && !other.disabled())
-            .map(other -> new NodeContext(context.of(other), node.node()))
-            .anyMatch(DisruptiveWork::needsCordon);
+    if (!node.cordon().inEffect() || !usesPolicyBudget(node)) {
+      return Stream.empty();
+    }
+    return context.snapshot().nodeWrights().values().stream()
+        .filter(other -> context.view().precedes(other) && !other.paused() && !other.disabled())
+        .map(other -> new NodeContext(context.of(other), node.node()))
+        .filter(DisruptiveWork::needsCordon);
   }
 
   /// Whether the node counts against a policy's budget. A cordoned node that the policy selects

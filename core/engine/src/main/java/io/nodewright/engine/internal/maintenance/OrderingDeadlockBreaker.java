@@ -5,6 +5,7 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RoutineRepairs;
+import io.nodewright.engine.ordering.OrderGate;
 import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -19,10 +20,12 @@ public final class OrderingDeadlockBreaker {
   private OrderingDeadlockBreaker() {}
 
   /// Whether work on the node may continue without waiting for the earlier NodeWright. This applies
-  /// to work that has begun, and to work that may fix a failed health check.
+  /// to work that has begun, to work that such work waits for, and to work that may fix a failed
+  /// health check.
   public static boolean passes(NodeContext node) {
     boolean needsItsSlot =
         node.health().unhealthy()
+            || DisruptiveWork.waitingHere(node).anyMatch(MaintenanceCheck::begunOrSlotWorking)
             || (DisruptiveWork.usesPolicyBudget(node) && MaintenanceCheck.begunOrSlotWorking(node));
     boolean urgent =
         DisruptiveWork.begun(node)
@@ -34,8 +37,16 @@ public final class OrderingDeadlockBreaker {
   public static boolean releases(NodeContext node) {
     return node.cordon().held()
         && !MaintenanceCheck.begunOrSlotWorking(node)
-        && ((DisruptiveWork.usesPolicyBudget(node) && earlierFinishedHere(node))
+        && ((DisruptiveWork.usesPolicyBudget(node)
+                && (earlierFinishedHere(node) || waitsForFinished(node)))
             || onlyApprovalsRemain(node));
+  }
+
+  /// The NodeWrights between that one and this one cannot run either.
+  private static boolean waitsForFinished(NodeContext node) {
+    String first = node.order().map(OrderGate.Closed::by).orElse("");
+    return earlierHere(node)
+        .anyMatch(each -> each.context().name().equals(first) && finishedHere(each));
   }
 
   private static boolean earlierFinishedHere(NodeContext node) {
