@@ -50,6 +50,9 @@ final class ContainmentInvariant implements Invariant {
 
   private final NotYetInServiceNodes newNodes;
 
+  /// Ignoring a machine is how a person sends the change to another one.
+  private final Set<Host> ignored = new HashSet<>();
+
   /// An override waives the checks that would have shown the harm.
   private boolean overridden;
 
@@ -69,6 +72,8 @@ final class ContainmentInvariant implements Invariant {
   public void acted(CheckContext context, UserAction action) {
     if (action instanceof UserAction.Approve(String nodeWright)) {
       approvals.computeIfAbsent(nodeWright, _ -> new ArrayList<>()).add(context.at());
+    } else if (action instanceof UserAction.Ignore(String name, boolean on) && on) {
+      hosts.apply(name).ifPresent(ignored::add);
     } else if (action instanceof UserAction.OverridePolicy) {
       overridden = true;
     } else if (action instanceof UserAction.TaintForRemoval(String name)) {
@@ -133,7 +138,9 @@ final class ContainmentInvariant implements Invariant {
             : tolerated(spec).orElse(spec.budget().ceiling(nodes))
                 + preempted.stream().filter(reached::containsKey).count();
     findings.checked(id());
-    if (reached.size() > Math.min(step, budget)) {
+    long givenUp = ignored.stream().filter(reached::containsKey).count();
+    if (reached.size() > Math.min(step, budget)
+        && !context.excuses(reached.size() - givenUp <= Math.min(step, budget))) {
       findings.violated(
           id(),
           context.at(),

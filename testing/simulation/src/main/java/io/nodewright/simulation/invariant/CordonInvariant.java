@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class CordonInvariant implements Invariant {
 
   private final Map<String, Instant> cordonedSince = new HashMap<>();
+  private final Map<String, Change<?>> lastUncordon = new HashMap<>();
 
   @Override
   public String id() {
@@ -47,8 +48,9 @@ final class CordonInvariant implements Invariant {
     boolean is = cordoned(change.after());
     if (is && !was) {
       cordonedSince.put(change.name(), change.at());
-    } else if (!is) {
+    } else if (was && !is) {
       cordonedSince.remove(change.name());
+      lastUncordon.put(change.name(), change);
     }
     if (!CheckContext.byOperator(change) || change.before() == null || change.after() == null) {
       return;
@@ -91,7 +93,11 @@ final class CordonInvariant implements Invariant {
     findings.checked(id());
     String description = "%s removes %s from %s".formatted(change.who(), change.name(), node);
     Instant since = cordonedSince.get(node);
-    if ((since == null || since.isAfter(context.decidedAt())) && context.knewLatest("Node", node)) {
+    // While two leaders overlap, one may call off the drain of the other.
+    Change<?> lifted = lastUncordon.get(node);
+    if ((since == null || since.isAfter(context.decidedAt()))
+        && context.knewLatest("Node", node)
+        && (lifted == null || sameProcess(lifted, change) || !context.mayBeUnknown(lifted.at()))) {
       findings.violated(id(), context.at(), description + ", whose cordon was not observed");
     }
     if (WorkloadPods.skippedByDrain(before) || isProtected(context, before, nodeWright)) {
@@ -110,6 +116,10 @@ final class CordonInvariant implements Invariant {
           context.at(),
           description + " with a grace of %s s, not %d s".formatted(given, wanted));
     }
+  }
+
+  private static boolean sameProcess(Change<?> one, Change<?> other) {
+    return one.who().split("/", 2)[0].equals(other.who().split("/", 2)[0]);
   }
 
   /// A reboot request obeys the `podNonInterruptLabels` of every NodeWright that selects the node.

@@ -30,6 +30,7 @@ final class ObservedFailures {
   private static final Duration RECHECK = Duration.ofSeconds(60);
 
   private final MaintenanceSetup maintenance;
+  private final WindowSchedule windows;
 
   /// How far the operator's measurement of a time span may be off.
   private final Duration tolerance;
@@ -45,6 +46,7 @@ final class ObservedFailures {
 
   ObservedFailures(Scenario scenario) {
     maintenance = scenario.maintenance();
+    windows = new WindowSchedule(scenario);
     tolerance =
         LagBounds.liveRead(scenario).plus(LagBounds.clock(scenario).multipliedBy(2)).plusSeconds(2);
   }
@@ -55,12 +57,18 @@ final class ObservedFailures {
       workedUnderCordon.add(job.getSpec().getTemplate().getSpec().getNodeName());
     }
     if (change.after() instanceof Node node) {
-      timeCordon(change.name(), node);
+      timeCordon(
+          change.name(),
+          node,
+          change.before() instanceof Node before && UncordonInvariant.cordoned(before));
       timeHealth(change.name(), node);
     }
   }
 
-  private void timeCordon(String name, Node node) {
+  private void timeCordon(String name, Node node, boolean wasCordoned) {
+    if (wasCordoned && !UncordonInvariant.cordoned(node) && windows.mayBeClosed(now)) {
+      workedUnderCordon.remove(name); // a drain that a window cuts short resumes its clock
+    }
     if (UncordonInvariant.cordoned(node)) {
       if (cordoned.putIfAbsent(name, now) == null) {
         workedUnderCordon.remove(name);

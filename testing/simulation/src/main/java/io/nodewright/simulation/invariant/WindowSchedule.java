@@ -64,6 +64,12 @@ final class WindowSchedule {
     return overrides(from, to).anyMatch(each -> each.policy().equals(policy));
   }
 
+  boolean mayBeClosed(Instant at) {
+    var closure = closed.floorEntry(at);
+    return !night.openDuring(at.plus(skew), at.plus(skew))
+        || (closure != null && closure.getValue().plus(lag).isAfter(at));
+  }
+
   /// Whether the operator may have seen an open window at any time in that period.
   boolean mayBeOpen(Instant from, Instant to) {
     var closure = closed.lowerEntry(from.minus(lag));
