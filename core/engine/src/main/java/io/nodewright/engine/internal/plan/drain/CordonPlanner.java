@@ -15,6 +15,7 @@ import io.nodewright.engine.internal.shared.Activity;
 import io.nodewright.engine.internal.shared.CordonDecision;
 import io.nodewright.engine.internal.shared.CordonDecision.Membership;
 import io.nodewright.engine.internal.shared.CordonDecision.Request;
+import io.nodewright.engine.internal.shared.NodeCordon;
 import io.nodewright.engine.internal.shared.NodePhase;
 import io.nodewright.engine.internal.shared.Remedies;
 import io.nodewright.engine.status.Since;
@@ -51,12 +52,15 @@ public record CordonPlanner(NodeContext node, NodePlanBuilder work) {
     if (holds.contains(Reason.QUARANTINED) && work.holdsCordon()) {
       reportQuarantine();
     }
+    // Another NodeWright's cordon may end before this one joins it, and the labels must end with
+    // it.
+    boolean starting = admitted && !NodeCordon.heldByAny(node.node());
     DisruptionUpdate.run(
         node,
         work,
         (ended || calledOff)
             ? node.health().keepsCordon()
-            : DisruptiveWork.begun(node) || admitted);
+            : DisruptiveWork.begun(node) || starting);
   }
 
   /// Plans for a node that no longer matches the selector.
