@@ -92,7 +92,10 @@ final class ExplainedWaitInvariant implements Invariant {
     }
     findings.checked(id());
     List<WaitSummary> waits = nodeWright.status().waits();
-    if (waits.stream().mapToInt(WaitSummary::nodeCount).sum() >= overdue.size()) {
+    // The wait of a canary also explains the members that queue behind it.
+    long expected =
+        Math.max(1, overdue.stream().filter(node -> !queued(context, nodeWright, node)).count());
+    if (waits.stream().mapToInt(WaitSummary::nodeCount).sum() >= expected) {
       explainedAt.put(nodeWright.uid(), context.at());
     } else if (longAgo(context, explainedAt.getOrDefault(nodeWright.uid(), Instant.MIN))) {
       findings.violated(
@@ -109,6 +112,15 @@ final class ExplainedWaitInvariant implements Invariant {
         findings.violated(id(), context.at(), "it does not exist: " + wait.first().message());
       }
     }
+  }
+
+  private static boolean queued(CheckContext context, NodeWrightView nodeWright, String name) {
+    Node node = Objects.requireNonNull(context.state().nodes().get(name));
+    return context.excuses(
+        !nodeWright.spec().rollout().pauseAt().isEmpty()
+            && !UncordonInvariant.cordoned(node)
+            && context.state().entries(node, nodeWright.name()).values().stream()
+                .noneMatch(entry -> entry.state().open()));
   }
 
   private boolean isLongGone(CheckContext context, Kind<?> kind, String name) {
