@@ -61,7 +61,11 @@ final class ExplainedWaitInvariant implements Invariant {
   /// A restart or a shifted clock makes the operator measure each wait again.
   @Override
   public void acted(CheckContext context, UserAction action) {
-    lastAction = context.at();
+    Instant end =
+        action instanceof UserAction.KillOperator(Duration down)
+            ? context.at().plus(down)
+            : context.at();
+    lastAction = end.isAfter(lastAction) ? end : lastAction;
   }
 
   @Override

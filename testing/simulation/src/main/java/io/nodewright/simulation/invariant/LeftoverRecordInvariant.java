@@ -9,6 +9,7 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
+import java.util.List;
 
 /// Invariant `V-leftover`: once a package or version has left the spec, the operator leaves its
 /// record alone until the package is uninstalled or another version supersedes it. The operator may
@@ -40,6 +41,7 @@ final class LeftoverRecordInvariant implements Invariant {
       if (!removedByUninstall(context.state(), entry)
           && !superseded(context.state(), change, entry)
           && !recordsItsJob(entry)
+          && !recordsItsStart(entry)
           && !(reapplyOnReboot && removedByReboot(nodeWright, entry))) {
         findings.violated(id(), context.at(), entry + ": it is a leftover");
       }
@@ -96,6 +98,12 @@ final class LeftoverRecordInvariant implements Invariant {
                     && job.key().nodeWright().equals(entry.nodeWright())
                     && job.key().node().equals(entry.nodeName())
                     && job.phase() instanceof JobPhase.Complete);
+  }
+
+  /// A `config` that took the place of `apply` has changed the host, which a rollback must know.
+  private static boolean recordsItsStart(PackageRecordChange entry) {
+    PackageRecord before = entry.before().getFirst();
+    return entry.after().equals(List.of(before.withPending(before.pending().afterFirstStage())));
   }
 
   private static boolean recordsItsJob(PackageRecordChange entry) {

@@ -77,7 +77,19 @@ final class PreflightInvariant implements Invariant {
           .views()
           .job(stored)
           .filter(job -> !job.key().inspects() && job.phase() instanceof JobPhase.Failed)
-          .ifPresent(job -> failed.add(PackageOnNode.of(job.key())));
+          .ifPresent(job -> failed(context, job.key()));
+    }
+  }
+
+  /// A failed interrupt also fails the packages that share it.
+  private void failed(CheckContext context, JobKey job) {
+    failed.add(PackageOnNode.of(job));
+    Node node = context.state().nodes().get(job.node());
+    if (node != null && job.stage().isInterrupt()) {
+      context.state().entries(node, job.nodeWright()).values().stream()
+          .filter(entry -> entry.stage() == job.stage())
+          .forEach(
+              entry -> failed.add(new PackageOnNode(job.nodeWright(), entry.ref(), job.node())));
     }
   }
 

@@ -90,11 +90,13 @@ final class ReadYourWritesInvariant implements Invariant {
     }
   }
 
-  /// The annotations that reconciles write: all but `unverified`, which the slot allocator writes.
+  /// The annotations that only reconciles write. The slot allocator writes `unverified`, and the
+  /// label loop `bootstrappedAt`.
   private static Map<String, String> reconciled(HasMetadata node) {
     Map<String, String> annotations =
         new HashMap<>(NullDefaults.map(node.getMetadata().getAnnotations()));
     annotations.remove(Keys.UNVERIFIED);
+    annotations.remove(Keys.BOOTSTRAPPED_AT);
     return annotations;
   }
 
