@@ -62,7 +62,7 @@ public final class DisruptiveWork {
     return waitingHere(node).findAny().isPresent();
   }
 
-  /// Those later NodeWrights.
+  /// The later NodeWrights that make the node [#awaitedHere].
   public static Stream<NodeContext> waitingHere(NodeContext node) {
     ReconcileContext context = node.context();
     if (!node.cordon().inEffect() || !usesPolicyBudget(node)) {

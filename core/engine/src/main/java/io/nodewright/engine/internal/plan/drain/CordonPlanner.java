@@ -52,8 +52,7 @@ public record CordonPlanner(NodeContext node, NodePlanBuilder work) {
     if (holds.contains(Reason.QUARANTINED) && work.holdsCordon()) {
       reportQuarantine();
     }
-    // Another NodeWright's cordon may end before this one joins it, and the labels must end with
-    // it.
+    // Another NodeWright's cordon may end before this one joins it. The labels must end too.
     boolean starting = admitted && !NodeCordon.heldByAny(node.node());
     DisruptionUpdate.run(
         node,
