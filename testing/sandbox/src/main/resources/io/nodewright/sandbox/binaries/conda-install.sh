@@ -136,7 +136,7 @@ install() {
   rm -rf "$prefix"
   if ! "$create" >"$prefix.log" 2>&1; then
     printf '%s\n' "$(tail -n 10 "$prefix.log")" >&2
-    die "${client:-$python} could not install $package $version; check the network and the free disk space," \
+    die "${client:-$python} could not install $package $version; correct the error above, check the network and the free disk space," \
       "and try again (log: $prefix.log)"
   fi
   # The client checks the download against the channel's index; this checks the index against the pin.
