@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// are postponed until that change.
 final class HarmGenerator {
 
-  static final String NODEWRIGHT = "omega";
+  private static final String NODEWRIGHT = "omega";
   private static final String PACKAGE = "tuning";
   private static final String FIRST = "initial";
   private static final int SOAK_SECONDS = 120;

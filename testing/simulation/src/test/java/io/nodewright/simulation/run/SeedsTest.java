@@ -35,12 +35,12 @@ class SeedsTest {
   @Test
   @DisplayName("the first seeds violate no invariant")
   void firstSeeds() {
-    assertEquals(List.of(), failing(ScenarioKind.ALL, 0, 3));
+    assertEquals(List.of(), failing(ScenarioKind.ALL, 0, 6));
   }
 
   @Tag("extended")
   @ParameterizedTest(name = "25 seeds from {0} violate no invariant")
-  @ValueSource(ints = {3, 28, 53, 78})
+  @ValueSource(ints = {6, 31, 56, 81})
   void moreSeeds(int from) {
     assertEquals(List.of(), failing(ScenarioKind.ALL, from, 25));
   }
@@ -64,10 +64,10 @@ class SeedsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("2,000 seeds violate no invariant")
+  @DisplayName("5,000 seeds violate no invariant")
   @Timeout(value = 4, unit = TimeUnit.HOURS)
   void manySeeds() {
-    assertEquals(List.of(), failing(ScenarioKind.ALL, 100_000, 2_000));
+    assertEquals(List.of(), failing(ScenarioKind.ALL, 100_000, 5_000));
   }
 
   @Test
